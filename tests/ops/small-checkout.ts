@@ -1,13 +1,12 @@
 /** A checkout with the real launcher, `start` and `update`, around a build of two small steps. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { writeFileAtomic } from "@/lib/files";
 import { freePort } from "@/scripts/shared/free-port";
-import { fakeCheckout, fakeSteps } from "@/tests/helpers/launcher";
+import { fakeSteps } from "@/tests/helpers/launcher";
+import { ReusedCheckout } from "./reused-checkout";
 
 const steps = `import { cpSync, rmSync } from "node:fs";${fakeSteps(`[{
   name: "site", title: "site", after: [], reads: ["app"], makes: [".next/standalone/serve.mjs"],
@@ -51,6 +50,18 @@ const listen = () => server.listen(process.env.PORT, "127.0.0.1");
 server.on("error", () => setTimeout(listen, 10));
 process.send("ready", listen);`;
 
+const reused = new ReusedCheckout({
+  "scripts/build-tools/steps.ts": steps,
+  "scripts/build-tools/content.ts": lessonsStep,
+  "app/serve.mjs": serverCode("v1"),
+  "app/settings.mjs": "export const allSettings = {}, checkSettings = () => {};",
+  "app/affected.mjs": "",
+  "app/before-update.mjs": "",
+  "app/after-failure.mjs": 'console.log("hands over to", process.argv[2]);',
+  "app/admin.mjs": "export const runAdmin = () => console.log(process.env.RECONCILE_ROOT);",
+  "content/lessons": "pods",
+});
+
 export interface Command {
   output(): string;
   /** Resolves to the output. */
@@ -64,27 +75,20 @@ export interface RunningSite extends Command {
 }
 
 export class SmallCheckout {
-  readonly folder = mkdtempSync(path.join(tmpdir(), "reconcile update "));
+  readonly folder = reused.reset();
   readonly releases = path.join(this.folder, ".releases");
   readonly #children = new Map<ChildProcess, Promise<unknown[]>>();
 
   constructor() {
-    fakeCheckout(this.folder, {
-      "scripts/build-tools/steps.ts": steps,
-      "scripts/build-tools/content.ts": lessonsStep,
-      "app/serve.mjs": serverCode("v1"),
-      "app/settings.mjs": "export const allSettings = {}, checkSettings = () => {};",
-      "app/affected.mjs": "",
-      "app/before-update.mjs": "",
-      "app/after-failure.mjs": 'console.log("hands over to", process.argv[2]);',
-      "app/admin.mjs": "export const runAdmin = () => console.log(process.env.RECONCILE_ROOT);",
-      "content/lessons": "pods",
-    });
     onTestFinished(async () => {
       for (const child of this.#children.keys()) child.kill();
       await Promise.all(this.#children.values());
-      rmSync(this.folder, { recursive: true });
     });
+  }
+
+  /** Call this before changing the scripts or the packages. */
+  markDamaged(): void {
+    reused.markDamaged();
   }
 
   write(file: string, text: string): void {

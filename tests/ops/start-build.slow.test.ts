@@ -1,13 +1,12 @@
 /** The real start scripts, around a build and a server that only play their parts. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { readText, writeFileAtomic } from "@/lib/files";
 import { freePort } from "@/scripts/shared/free-port";
-import { fakeCheckout, fakeSteps } from "@/tests/helpers/launcher";
+import { fakeSteps } from "@/tests/helpers/launcher";
+import { ReusedCheckout } from "./reused-checkout";
 
 const steps = fakeSteps(`[{
   name: "labs", title: "labs", after: [], reads: ["app"], makes: ["build/labs"],
@@ -44,17 +43,25 @@ createServer(({ url }, response) => {
   response.end("served", () => url === "/done" && process.exit(0));
 }).listen(process.env.PORT, "127.0.0.1");`;
 
+/** Like `check`, this does not wait for the site's build. */
+const checkLabs = `
+import { buildOrExit } from "./build-tools/build-or-exit";
+import { stepsFor } from "./build-tools/steps";
+await buildOrExit(process.cwd(), stepsFor(["labs"]));`;
+
+const reused = new ReusedCheckout({
+  "scripts/build-tools/steps.ts": steps,
+  "scripts/build-tools/labs-step.ts": labsStep,
+  "scripts/build-tools/content.ts": lessonsStep,
+  "scripts/check-labs.ts": checkLabs,
+  "app/test": "published test",
+  "content/lesson": "published text",
+  ".next/standalone/settings.mjs": "export const allSettings = {}, checkSettings = () => {};",
+  ".next/standalone/serve.mjs": server,
+});
+
 async function startedSite(env: Record<string, string> = {}) {
-  const checkout = mkdtempSync(path.join(tmpdir(), "reconcile start "));
-  fakeCheckout(checkout, {
-    "scripts/build-tools/steps.ts": steps,
-    "scripts/build-tools/labs-step.ts": labsStep,
-    "scripts/build-tools/content.ts": lessonsStep,
-    "app/test": "published test",
-    "content/lesson": "published text",
-    ".next/standalone/settings.mjs": "export const allSettings = {}, checkSettings = () => {};",
-    ".next/standalone/serve.mjs": server,
-  });
+  const checkout = reused.reset();
   const write = (file: string, text: string) => writeFileAtomic(path.join(checkout, file), text);
   const read = (file: string) => readText(path.join(checkout, file));
 
@@ -75,7 +82,6 @@ async function startedSite(env: Record<string, string> = {}) {
     write("exit-code", "0");
     await get("/done").catch(() => undefined);
     await site.exited;
-    rmSync(checkout, { recursive: true });
   });
   await expect.poll(() => read("step.pid")).toBeDefined();
   return {
@@ -105,13 +111,6 @@ test("the site gets the later steps' results, and no edit that was made while th
   const { site, run, get, read, write, endBuild } = await startedSite();
   write("content/lesson", "draft text");
   write("app/test", "draft test");
-  // Like `check`, this does not wait for the site's build.
-  write(
-    "scripts/check-labs.ts",
-    `import { buildOrExit } from "./build-tools/build-or-exit";
-    import { stepsFor } from "./build-tools/steps";
-    await buildOrExit(process.cwd(), stepsFor(["labs"]));`,
-  );
   await run("scripts/build-tools/run-bundled.mjs", "scripts/check-labs.ts").exited;
 
   endBuild(0);
@@ -121,53 +120,42 @@ test("the site gets the later steps' results, and no edit that was made while th
   expect(read("build/labs/test")).toBe("draft test");
 });
 
-test("a restart continues the later steps on the published sources, and then removes those", async () => {
-  const { site, run, get, read, write, endBuild } = await startedSite();
-  write("content/lesson", "draft text");
-  site.child.kill();
-  await site.says("stopping");
-  await get("/done");
-  await site.exited;
-
-  const again = run("scripts/reconcile.mjs");
-  await again.says("Building the rest");
-  endBuild(0);
-  await again.says("The build is complete.");
-  expect(await get("/build/content/lesson")).toBe("published text");
-  expect(read(`.releases/${read(".releases/published")}/content/lesson`)).toBeUndefined();
-  await get("/done");
-  await again.exited;
-});
-
-test("a site whose graders cannot start is not announced as ready until they can", async () => {
-  const { site, get } = await startedSite({ GRADERS_BROKEN: "1" });
-  expect(site.output()).toContain("failed its readiness check");
-  expect(site.output()).not.toContain("is ready");
-  await get("/repair");
-  await site.says("Reconcile is ready");
-});
-
-test("a failure of the later steps is reported, and the site keeps serving", async () => {
-  const { site, get, endBuild } = await startedSite();
-  endBuild(1);
-  await site.says("✗ The rest of the build failed");
-  expect(await get()).toBe("served");
-});
-
 test.skipIf(process.platform === "win32")(
-  "a stop ends the later steps without a complaint, and waits for the server",
+  "a stop ends the later steps quietly, and a restart continues them on the published sources, which it then removes",
   async () => {
-    const { site, get, read } = await startedSite();
+    const { site, run, get, read, write, endBuild } = await startedSite();
+    write("content/lesson", "draft text");
     const buildPid = Number(read("step.pid"));
     site.child.kill();
     await site.says("stopping");
     await expect.poll(() => isAlive(buildPid)).toBe(false);
-
+    // The launcher waits for the server.
     await get("/done");
     expect(await site.exited).toEqual([0, null]);
     expect(site.output()).not.toContain("✗");
+
+    const again = run("scripts/reconcile.mjs");
+    await again.says("Building the rest");
+    endBuild(0);
+    await again.says("The build is complete.");
+    expect(await get("/build/content/lesson")).toBe("published text");
+    expect(read(`.releases/${read(".releases/published")}/content/lesson`)).toBeUndefined();
+    await get("/done");
+    await again.exited;
   },
 );
+
+test("a site is announced as ready only once its graders start, and keeps serving if the later steps fail", async () => {
+  const { site, get, endBuild } = await startedSite({ GRADERS_BROKEN: "1" });
+  expect(site.output()).toContain("failed its readiness check");
+  expect(site.output()).not.toContain("is ready");
+  await get("/repair");
+  await site.says("Reconcile is ready");
+
+  endBuild(1);
+  await site.says("✗ The rest of the build failed");
+  expect(await get()).toBe("served");
+});
 
 function isAlive(pid: number): boolean {
   try {

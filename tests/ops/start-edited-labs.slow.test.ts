@@ -1,30 +1,28 @@
 /** The real start scripts, in a checkout with an edited lab. The build and the server are stand-ins. */
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import path from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { writeFileAtomic } from "@/lib/files";
 import { freePort } from "@/scripts/shared/free-port";
-import { fakeCheckout, fakeSteps } from "@/tests/helpers/launcher";
+import { fakeSteps } from "@/tests/helpers/launcher";
+import { ReusedCheckout } from "./reused-checkout";
 
 const steps = fakeSteps(`[{
   name: "lab-tests", title: "labs' tests", after: [], reads: ["app"], makes: [], run: async () => {},
 }]`);
 
-async function createBuiltCheckout() {
-  const checkout = mkdtempSync(path.join(tmpdir(), "reconcile edited labs "));
-  onTestFinished(() => rmSync(checkout, { recursive: true }));
-  fakeCheckout(checkout, {
-    "scripts/build-tools/steps.ts": steps,
-    "scripts/build-tools/built-in-labs.ts": 'export const listEditedLabs = () => ["workqueue"];',
-    "scripts/build-tools/try-labs.ts": "",
-    "app/test": "edited once",
-    "public/_reconcile/test": "",
-    ".next/standalone/settings.mjs": "export const allSettings = {}, checkSettings = () => {};",
-    ".next/standalone/serve.mjs": 'console.error("The server has started.");',
-  });
+const reused = new ReusedCheckout({
+  "scripts/build-tools/steps.ts": steps,
+  "scripts/build-tools/built-in-labs.ts": 'export const listEditedLabs = () => ["workqueue"];',
+  "scripts/build-tools/try-labs.ts": "",
+  "app/test": "edited once",
+  "public/_reconcile/test": "",
+  ".next/standalone/settings.mjs": "export const allSettings = {}, checkSettings = () => {};",
+  ".next/standalone/serve.mjs": 'console.error("The server has started.");',
+});
 
+async function createBuiltCheckout() {
+  const checkout = reused.reset();
   const env = { ...process.env, HOST: "127.0.0.1", PORT: String(await freePort()) };
   const options = { cwd: checkout, env, encoding: "utf8" } as const;
   const run = (command: string) =>

@@ -1,12 +1,11 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { createServer, type AddressInfo } from "node:net";
-import { tmpdir } from "node:os";
 import path from "node:path";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
 import { root } from "@/scripts/launcher/root.mjs";
 import { freePort } from "@/scripts/shared/free-port";
-import { fakeCheckout } from "@/tests/helpers/launcher";
+import { ReusedCheckout } from "./reused-checkout";
 
 const start = (PORT: string) =>
   spawnSync(process.execPath, [path.join(root, "scripts", "reconcile.mjs")], {
@@ -35,6 +34,15 @@ test.each(["abc", "0", "70000", "3000.5"])("npm start refuses %s as a port", (po
   expect(stderr).toContain(`it is "${port}"`);
 });
 
+const reused = new ReusedCheckout({
+  "scripts/shared/site/build.ts": `export function buildPlatform() {}
+  export function checkoutSteps() {}
+  export function ensureBuilt() {}
+  export function waitForStartBuild() {}`,
+  "scripts/build-tools/watch-labs.ts": "",
+  "node_modules/next/dist/bin/next": 'console.log(process.argv.slice(2).join(" "))',
+});
+
 test.each([
   ["HOST=0.0.0.0\nPORT=$PORT", [], "127.0.0.1", 0],
   ["PORT=$PORT", ["--host", "::1"], "::1", 0],
@@ -42,18 +50,9 @@ test.each([
 ])(
   "with %j and the options %j, the preview listens on %s",
   async (settings, options, host, offset) => {
-    const checkout = mkdtempSync(path.join(tmpdir(), "reconcile dev "));
-    onTestFinished(() => rmSync(checkout, { recursive: true }));
+    const checkout = reused.reset();
     const port = await freePort();
-    fakeCheckout(checkout, {
-      "scripts/shared/site/build.ts": `export function buildPlatform() {}
-      export function checkoutSteps() {}
-      export function ensureBuilt() {}
-      export function waitForStartBuild() {}`,
-      "scripts/build-tools/watch-labs.ts": "",
-      "node_modules/next/dist/bin/next": 'console.log(process.argv.slice(2).join(" "))',
-      ".env": settings.replace("$PORT", String(port - offset)),
-    });
+    writeFileSync(path.join(checkout, ".env"), settings.replace("$PORT", String(port - offset)));
     const program = path.join(checkout, "scripts", "reconcile.mjs");
     const { stdout, stderr } = spawnSync(process.execPath, [program, "dev", ...options], {
       encoding: "utf8",

@@ -11,27 +11,6 @@ import { type RunningSite, serverCode, SmallCheckout } from "./small-checkout";
 
 const differs = "The folder differs from the published version. To publish it, run: npm run update";
 
-test("a start and the database's commands run the published version, whatever is in the folder", async () => {
-  const checkout = new SmallCheckout();
-  await (await checkout.start()).kill();
-  const unchanged = await checkout.start();
-  expect(unchanged.output()).not.toMatch(/differs|Building/);
-  await unchanged.kill();
-
-  checkout.write("content/lessons", "faulty");
-  checkout.write("scripts/cli/main.ts", "const = ;");
-  checkout.write("package-lock.json", "<<<<<<< HEAD");
-  // An editor may write in place, which must not reach the release.
-  writeFileSync(path.join(checkout.folder, "scripts/serve.mjs"), "const = ;");
-  for (const name of ["build", ".next", "node_modules"])
-    rmSync(path.join(checkout.folder, name), { recursive: true });
-
-  const site = await checkout.start();
-  await site.serves("v1: pods");
-  expect(site.output()).toContain(differs);
-  expect(await checkout.run("admin users").ends(0)).toContain(findPublished(checkout.releases));
-});
-
 test("an update lists the lessons and the warnings, and leaves nothing of a withdrawn lesson", async () => {
   const checkout = new SmallCheckout();
   const inRelease = (file: string) => path.join(findPublished(checkout.releases)!, file);
@@ -67,7 +46,7 @@ test("every port of a site follows an update, with the settings of that moment",
   await first.serves("v3 College: pods");
 });
 
-test("a version with a migration reaches the site's data only if it can start", async () => {
+test("a version with a migration reaches the site's data only if it can start, and hands over if it fails there", async () => {
   const checkout = new SmallCheckout();
   const site = await checkout.start();
   const migrateAndFail = `import { mkdirSync } from "node:fs";
@@ -79,14 +58,9 @@ test("a version with a migration reaches the site's data only if it can start", 
   expect(await checkout.run("update").ends(1)).toMatch(/cannot grade[^]*Nothing was published/);
   expect(existsSync(path.join(checkout.folder, "data/migrated"))).toBe(false);
   await site.serves("v1: pods");
-});
 
-test("a version that fails only on the site's own data hands its migrations to the running one", async () => {
-  const checkout = new SmallCheckout();
-  const site = await checkout.start();
   const served = findPublished(checkout.releases);
   const failAfterTrial = 'if (!process.env.DATA_DIR?.includes("trial")) process.exit(1);';
-  checkout.write("prisma/migrations/next.sql", "");
   checkout.write("app/serve.mjs", serverCode("v2", failAfterTrial));
 
   expect(await checkout.run("update").ends(1)).toContain("The old one keeps running");
@@ -166,3 +140,25 @@ test.each(walkSeeds(1))(
     }
   },
 );
+
+test("a start and the database's commands run the published version, whatever is in the folder", async () => {
+  const checkout = new SmallCheckout();
+  await (await checkout.start()).kill();
+  const unchanged = await checkout.start();
+  expect(unchanged.output()).not.toMatch(/differs|Building/);
+  await unchanged.kill();
+
+  checkout.markDamaged();
+  checkout.write("content/lessons", "faulty");
+  checkout.write("scripts/cli/main.ts", "const = ;");
+  checkout.write("package-lock.json", "<<<<<<< HEAD");
+  // An editor may write in place, which must not reach the release.
+  writeFileSync(path.join(checkout.folder, "scripts/serve.mjs"), "const = ;");
+  for (const name of ["build", ".next", "node_modules"])
+    rmSync(path.join(checkout.folder, name), { recursive: true });
+
+  const site = await checkout.start();
+  await site.serves("v1: pods");
+  expect(site.output()).toContain(differs);
+  expect(await checkout.run("admin users").ends(0)).toContain(findPublished(checkout.releases));
+});
