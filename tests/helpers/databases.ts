@@ -36,6 +36,16 @@ export function onEachDatabase(
   );
 }
 
+/**
+ * Defines tests of rules that are the same code on both databases. They run on PostgreSQL, which is
+ * stricter about types, the order of rows and concurrent writes, and on SQLite where that is missing.
+ */
+export function onOneDatabase(title: string, define: (databases: TestDatabases) => void): void {
+  if (process.env.ONLY_SQLITE || !postgresBinaries())
+    describe(`${title} (SQLite)`, () => define(onSqlite()));
+  else describe(`${title} (PostgreSQL)`, () => define(onPostgres()));
+}
+
 export function onSqlite(): TestDatabases {
   let prepared: string;
   let folder: string | undefined;
@@ -59,6 +69,8 @@ function onPostgres(): TestDatabases {
   let server: PostgresServer;
   let admin: Database;
   let count = 0;
+  const inUse: string[] = [];
+  const finished: string[] = [];
   beforeAll(async () => {
     server = await startPreparedPostgres(migrationsDigest("postgresql"), (fresh) =>
       migrate(root, { provider: "postgresql", url: fresh.createDatabase("prepared") }),
@@ -71,11 +83,15 @@ function onPostgres(): TestDatabases {
   });
   return databases(
     async () => {
+      // Each database that stays slows the server down. A test's own clients close after `afterEach`.
+      for (const name of finished.splice(0))
+        await admin.$executeRawUnsafe(`DROP DATABASE IF EXISTS ${name} WITH (FORCE)`);
       const name = `test_${++count}`;
+      inUse.push(name);
       await admin.$executeRawUnsafe(`CREATE DATABASE ${name} TEMPLATE prepared`);
       return { provider: "postgresql", url: server.urlOf(name) };
     },
-    () => undefined,
+    () => void finished.push(...inUse.splice(0)),
   );
 }
 

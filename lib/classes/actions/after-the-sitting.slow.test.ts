@@ -3,7 +3,7 @@ import { solutionPolicies } from "@/lib/contract/exam";
 import { exportAccount } from "@/lib/progress/export";
 import { listSubmissions } from "@/lib/progress/submissions";
 import { randomFrom, stream } from "@/lib/sim/random/streams";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import { wait } from "@/tests/helpers/wait";
 import { listChanges } from "../history/list";
 import type { Scope } from "../model/access";
@@ -55,7 +55,7 @@ function withNewKey(scope: Scope, changes: object = {}): Scope {
   return { ...scope, examContent: { ...examContent, generate } };
 }
 
-onEachDatabase("an exam that students have started", (databases) => {
+onOneDatabase("an exam that students have started", (databases) => {
   /** Ada has earned 20 + 6 points. Bob drew the other question, and has not answered. */
   async function setUp(changes: object = {}) {
     const teacher = await newClass(await databases.fresh());

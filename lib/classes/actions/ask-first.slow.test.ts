@@ -1,12 +1,12 @@
 import { expect, it } from "vitest";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import { createClass } from "@/tests/helpers/score-history";
 import { wait } from "@/tests/helpers/wait";
 import { answer, examOf, inMinutes, sit } from "../testing/exams";
 import { openExamResults } from "../work/exam-results";
 import { actions } from ".";
 
-onEachDatabase("an edit that asks first", (databases) => {
+onOneDatabase("an edit that asks first", (databases) => {
   it("does not reopen an exam once a student has read its solutions", async () => {
     const { teacher, ada } = await createClass(await databases.fresh());
     const { examId, settings } = await examOf(teacher, { solutions: "after-close" });

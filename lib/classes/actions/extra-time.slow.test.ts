@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import { wait } from "@/tests/helpers/wait";
 import { minuteMs } from "../basics/time";
 import { getGradebook } from "../scoring/gradebook";
@@ -12,7 +12,7 @@ import { actions } from ".";
 beforeEach(() => void vi.useFakeTimers({ toFake: ["Date"], now: Date.parse("2027-04-01T01:00Z") }));
 afterEach(() => void vi.useRealTimers());
 
-onEachDatabase("extra time in an exam of 60 minutes", (databases) => {
+onOneDatabase("extra time in an exam of 60 minutes", (databases) => {
   async function setUp() {
     const teacher = await newClass(await databases.fresh());
     const ada = await enroll(teacher);

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
 import { listKept, restoreSubmission } from "@/lib/progress/drafts";
 import { exportedDraws } from "@/lib/progress/export-draws";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import { wait } from "@/tests/helpers/wait";
 import { minuteMs } from "../basics/time";
 import { findUnrecognizedLine, isSameLine, withAcceptedLines } from "../model/accepted-lines";
@@ -65,7 +65,7 @@ it.each([
   expect(withAcceptedLines(result, draw, accepted).diagnosis?.verdict).toBe(verdict);
 });
 
-onEachDatabase("an instructor's decisions on an exam", (databases) => {
+onOneDatabase("an instructor's decisions on an exam", (databases) => {
   async function setUp(changes: object = {}) {
     const teacher = await newClass(await databases.fresh());
     const students = [await enroll(teacher), await enroll(teacher), await enroll(teacher)] as const;

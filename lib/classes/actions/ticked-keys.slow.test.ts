@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import { wait } from "@/tests/helpers/wait";
 import { listCourseProblems } from "../course/problems";
 import { recordPublished } from "../course/published";
@@ -19,7 +19,7 @@ afterEach(() => void vi.useRealTimers());
 const expectRefusal = (request: Promise<unknown>, code: string) =>
   expect(request).rejects.toMatchObject({ code });
 
-onEachDatabase("a key that an instructor ticks", (databases) => {
+onOneDatabase("a key that an instructor ticks", (databases) => {
   /**
    * A closed exam of one question with the options X, Y and Z.
    * @param answers one for each student, such as "XY"

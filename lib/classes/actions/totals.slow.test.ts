@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { listLostStages } from "@/lib/contract/goal";
 import { getPasses } from "@/lib/progress";
 import { getResult, listSubmissions, submit } from "@/lib/progress/submissions";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import type { CodeMatcher } from "../basics/grams";
 import { minuteMs } from "../basics/time";
 import { listChanges, listScoreChanges } from "../history/list";
@@ -30,7 +30,7 @@ function stopClock(): void {
 
 const wait = (minutes: number) => vi.advanceTimersByTime(minutes * minuteMs);
 
-onEachDatabase("a total", (databases) => {
+onOneDatabase("a total", (databases) => {
   it("gets undated work when the class is archived, after a list of the zeros", async () => {
     const teacher = await newClass(await databases.fresh());
     const ed = await enroll(teacher);

@@ -3,7 +3,7 @@ import { starterChanges } from "@/lib/contract/starter-changes";
 import type { Database } from "@/lib/db";
 import { getDraft, saveDraft } from "@/lib/progress/drafts";
 import { submit } from "@/lib/progress/submissions";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import { refused } from "@/tests/helpers/lms/campus";
 import type { Scope } from "../model/access";
 import { actions } from "../actions";
@@ -43,7 +43,7 @@ async function halfway(db: Database, terms: object = {}) {
   return { db, teacher, student, assignmentId };
 }
 
-onEachDatabase("a course that changes", (databases) => {
+onOneDatabase("a course that changes", (databases) => {
   it("leaves an assignment its stages until the instructor adopts the new ones", async () => {
     const { teacher, assignmentId } = await halfway(await databases.fresh());
     await publish([teacher], courseOf([longer]));

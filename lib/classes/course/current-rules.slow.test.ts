@@ -1,7 +1,7 @@
 /** The totals of a class that an earlier release has left, before and after it gets today's rules. */
 import { expect, it } from "vitest";
 import type { Database } from "@/lib/db";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { runJobs } from "../basics/jobs";
 import { listChanges, listScoreChanges } from "../history/list";
@@ -41,7 +41,7 @@ async function upgrade(site: Scope): Promise<void> {
   expect(await runJobs([...jobs, ...jobs])).toEqual([]);
 }
 
-onEachDatabase("an upgrade", (databases) => {
+onOneDatabase("an upgrade", (databases) => {
   it("records once whose totals change in a running class, and why", async () => {
     const teacher = await createEarlierClass(await databases.fresh());
     expect(await percentsOf(teacher)).toEqual([100, 83.33]);

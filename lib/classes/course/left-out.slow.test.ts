@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { getPasses } from "@/lib/progress";
 import { getDraft, saveDraft } from "@/lib/progress/drafts";
 import { campus } from "@/tests/helpers/lms/campus";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import type { Scope } from "../model/access";
 import { actions } from "../actions";
 import { createCatalog } from "../model/catalog";
@@ -21,7 +21,7 @@ const deleted = createCatalog([]);
 const scoresIn = async (scope: Scope) =>
   (await getGradebook(scope)).rows.map(({ total }) => total).sort((a, b) => a - b);
 
-onEachDatabase("a lab that is left out", (databases) => {
+onOneDatabase("a lab that is left out", (databases) => {
   it("keeps its passes, drafts, assignment and scores until it is back", async () => {
     const db = await databases.fresh();
     const teacher = await newClass(db);

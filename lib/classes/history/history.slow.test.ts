@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { Database } from "@/lib/db";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import { refused } from "@/tests/helpers/lms/campus";
 import { wait } from "@/tests/helpers/wait";
 import { type ActionName, actions } from "../actions";
@@ -21,7 +21,7 @@ async function classOfOne(db: Database) {
   return { db, teacher, ada: await enroll(teacher) };
 }
 
-onEachDatabase("a class's record", (databases) => {
+onOneDatabase("a class's record", (databases) => {
   it("has the author, time and reason of each change, and forgets a deleted student", async () => {
     const { db, teacher, ada } = await classOfOne(await databases.fresh());
     const { memberId } = ada;

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
 import { person } from "@/lib/progress/testing";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import { campus, refused } from "@/tests/helpers/lms/campus";
 import { actions } from "../actions";
 import { deleteAccount } from "../members/delete-account";
@@ -67,7 +67,7 @@ async function setUp(db: Database, typed: { name: string; studentNumber?: string
   };
 }
 
-onEachDatabase("a launch by a student who has joined with the code", (databases) => {
+onOneDatabase("a launch by a student who has joined with the code", (databases) => {
   it("asks a confirmed student to sign in, and then links their account", async () => {
     const { db, home, listRosterEntries, enter, importAndConfirm, sendScores } = await setUp(
       await databases.fresh(),

@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import { campus } from "@/tests/helpers/lms/campus";
 import { actions } from "../actions";
 import { hasAwaitedVerdicts } from "../reports/gaps";
@@ -7,7 +7,7 @@ import { getGradebook } from "../scoring/gradebook";
 import { attempt, gradeWaiting } from "../testing";
 import { sendDueGrades } from "./grades";
 
-onEachDatabase("work that was in time, and is still being verified", (databases) => {
+onOneDatabase("work that was in time, and is still being verified", (databases) => {
   /** Ada's lab is in the queue, and Bo has submitted nothing. */
   async function setUp() {
     const db = await databases.fresh();

@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import { campus, refused } from "@/tests/helpers/lms/campus";
 import type { LmsUser } from "@/tests/helpers/lms/course";
 import { accountFor } from "./accounts";
 import { enterCourse } from "./courses";
 
-onEachDatabase("Moodle's teachers", (databases) => {
+onOneDatabase("Moodle's teachers", (databases) => {
   it("are assistants without its roster, until they connect the course or add content", async () => {
     const { lms, connect, open, pick } = await campus(await databases.fresh(), "moodle");
     lms.sharesRoster = false;

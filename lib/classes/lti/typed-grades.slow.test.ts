@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import { campus, refused } from "@/tests/helpers/lms/campus";
 import type { Product } from "@/tests/helpers/lms/column";
 import { actions } from "../actions";
@@ -12,7 +12,7 @@ import { countTypedGrades } from "./typed-grades";
 const due = "2020-01-01T00:00";
 const weights = { categories: [{ name: "Labs", weight: 100, kinds: ["lab"] }] };
 
-onEachDatabase("An LMS's gradebook", (databases) => {
+onOneDatabase("An LMS's gradebook", (databases) => {
   /** A course whose one column has Ada's 10, Bo's 0, and nothing for Cy, who has an extension. */
   async function term(product: Product, { isLinked = false, sharesResults = true } = {}) {
     const school = await campus(await databases.fresh(), product);

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import { refused } from "@/tests/helpers/lms/campus";
 import { createClass } from "@/tests/helpers/score-history";
 import { wait } from "@/tests/helpers/wait";
@@ -13,7 +13,7 @@ import { askMission, askSolution } from "../testing/holds";
 import { deleteAccount } from "./delete-account";
 import { joinClass } from "./join";
 
-onEachDatabase("a removed student", (databases) => {
+onOneDatabase("a removed student", (databases) => {
   it("gets no more than a guest, and stays restricted by an exam that they started", async () => {
     const { teacher, ada, bob } = await createClass(await databases.fresh());
     for (const item of ["lab:other", "mission:outage"])

@@ -1,6 +1,6 @@
 import { beforeEach, expect, it } from "vitest";
 import type { Database } from "@/lib/db";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { getStudentRecord } from "../reports/student-record";
 import { getStanding, startMission } from "../work/missions";
@@ -8,7 +8,7 @@ import { mission, runOf, save } from "../testing/missions";
 import { attempt, enroll, gradeWith, newClass } from "../testing";
 import { joinClass } from "./join";
 
-onEachDatabase("a student who changes sections", (databases) => {
+onOneDatabase("a student who changes sections", (databases) => {
   let db: Database;
   beforeEach(async () => {
     db = await databases.fresh();

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type Draft, generator, type NumberDraft } from "@/lib/contract/generator";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import { wait } from "@/tests/helpers/wait";
 import { actions } from "../actions";
 import { findChangedQuestions } from "../course/changed-questions";
@@ -70,7 +70,7 @@ async function holdExam(
   return { teacher, examId, course, sent, shares, changes, repair };
 }
 
-onEachDatabase("a numeric question in an exam", (databases) => {
+onOneDatabase("a numeric question in an exam", (databases) => {
   const open = async () => newClass(await databases.fresh());
 
   it("is marked however it is typed, and its results list the wrong numbers", async () => {
@@ -138,7 +138,7 @@ onEachDatabase("a numeric question in an exam", (databases) => {
   });
 });
 
-onEachDatabase("a numeric question in a problem set", (databases) => {
+onOneDatabase("a numeric question in a problem set", (databases) => {
   it("is not done while its answer cannot be read", async () => {
     const content: ExamContent = {
       ...examContent,

@@ -5,7 +5,7 @@ import type { ExamQuestion } from "@/lib/content/model/types";
 import type { ExamPaper } from "@/lib/contract/exam";
 import { randomFrom, stream } from "@/lib/sim/random/streams";
 import { examContent } from "@/lib/site/exam-content";
-import { onEachDatabase } from "@/tests/helpers/databases";
+import { onOneDatabase } from "@/tests/helpers/databases";
 import { walkSeeds } from "@/tests/helpers/walk-seeds";
 import { wait } from "@/tests/helpers/wait";
 import { actions } from "../actions";
@@ -99,7 +99,7 @@ it("reports a generator whose right answer was not among a student's options", (
   expect(findDifference("sum", generate("1+1", "2"), generate("1+2", "3"))).toBeNull();
 });
 
-onEachDatabase("an exam of a quiz's questions", (databases) => {
+onOneDatabase("an exam of a quiz's questions", (databases) => {
   /** The questions q0, q2 and so on have several right options. Each earns one point. */
   async function setUp(count: number, size: number, changes: object = {}) {
     const quiz = Array.from({ length: size }, (_, n): Written => ({
