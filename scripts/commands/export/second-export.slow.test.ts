@@ -129,24 +129,14 @@ const edits: readonly Edit[] = [
     apply: (course) => course.replace("labs/split-bill/solution/split.ts", "nobody", "no one"),
   },
   {
-    name: "a title",
-    apply: (course) => course.replace(textOf("shares"), "About shares", "Fair shares"),
-  },
-  {
     name: "the glossary",
     apply: (course) => course.replace("content/glossary.yaml", "A difference", "A small gap"),
   },
   {
-    name: "the order",
+    name: "the outline: a title, the order and a deleted lesson",
     apply(course) {
-      course.order.reverse();
-      course.writeOrder();
-    },
-  },
-  {
-    name: "a deleted lesson",
-    apply(course) {
-      course.order = course.order.filter((id) => id !== "queues");
+      course.replace(textOf("shares"), "About shares", "Fair shares");
+      course.order = course.order.filter((id) => id !== "queues").reverse();
       course.writeOrder();
       fs.rmSync(path.join(course.folder, "content", "basics", "queues"), { recursive: true });
       course.withdrawn.push("queues-word", "About queues");
@@ -164,8 +154,9 @@ const edits: readonly Edit[] = [
   { name: "a URL", apply: (course) => void (course.url = "https://example.org/notes/") },
 ];
 
-/** After these, an edit would render twice as many files, and one of a solution would change nothing. */
+/** After these, an edit of a solution would change nothing, and any other would render twice as many files. */
 const lastEdits: readonly Edit[] = [
+  { name: "withheld solutions", apply: (course) => void (course.references = "never") },
   {
     name: "a second language",
     apply(course) {
@@ -173,7 +164,6 @@ const lastEdits: readonly Edit[] = [
       course.writeOrder();
     },
   },
-  { name: "withheld solutions", apply: (course) => void (course.references = "never") },
 ];
 
 function digestFiles(folder: string): Record<string, string> {
@@ -210,14 +200,15 @@ test.each(walkSeeds(1))(
 
       const files = digestFiles(course.out);
       expect(files, edit.name).not.toEqual(before.files);
-      expect(files, edit.name).toEqual(digestFiles(await course.renderAll()));
       for (const folder of [course.out, course.savedFolder])
         expect(findLeaks(folder, course.withdrawn), edit.name).toEqual([]);
 
-      const rendered = stampFiles(course.savedFolder).filter(
-        (each) => !before.stamps.includes(each),
-      );
+      const stamps = stampFiles(course.savedFolder);
+      const rendered = stamps.filter((each) => !before.stamps.includes(each));
       expect(rendered.length, edit.name).toBeLessThanOrEqual(edit.rendersAtMost ?? Infinity);
+      // An export that has reused nothing is its own comparison. The last one is compared below.
+      if (rendered.length < stamps.length && edit !== lastEdits.at(-1))
+        expect(files, edit.name).toEqual(digestFiles(await course.renderAll()));
     }
 
     const fresh = { course: path.join(course.home, "copy"), out: path.join(course.home, "fresh") };
