@@ -15,7 +15,15 @@ import { checkPlan } from "./check";
 import { chooseFolders } from "./folders";
 import { importNotes, type Imported } from "./import-notes";
 import { describeOutline, listFindings } from "./report";
-import { notesWith, pages, picture, skippedIn, titlesIn, unconvertedIn } from "./testing";
+import {
+  notesWith,
+  pages,
+  picture,
+  runCommand,
+  skippedIn,
+  titlesIn,
+  unconvertedIn,
+} from "./testing";
 
 const statesIn = ({ modules }: Imported) =>
   modules.flatMap(({ lessons }) => lessons.map(({ state }) => state));
@@ -466,22 +474,22 @@ describe("importing again", () => {
   });
 });
 
-it("goes on after a note with an error, and exits with 1 if the course has one or nothing is left", () => {
+it("goes on after a note with an error, and exits with 1 if the course has one or nothing is left", async () => {
   const { notes, course, write } = notesWith({ "a.md": "[x](lesson:nothing)", "b.md": "Text." });
-  const command = ["scripts/reconcile.mjs", "import", "--from", "vuepress"];
-  const run = (named = notes) =>
-    spawnSync(process.execPath, [...command, named, course], { cwd: platform, encoding: "utf8" });
-  expect(run()).toMatchObject({
+  const flags = { from: "vuepress", language: "en" } as const;
+  expect(await runCommand(notes, course, flags)).toMatchObject({
     status: 0,
     stdout: expect.stringMatching(/^Tool: VitePress[^]*Left out 1 note/),
   });
-  expect(run(path.join(notes, "a.md"))).toMatchObject({
+  expect(await runCommand(path.join(notes, "a.md"), course, flags)).toMatchObject({
     status: 1,
     stderr: expect.stringContaining("because of the errors above"),
   });
+
   write({ "../../course/content/notes/b/quiz.yaml": "questions: 1" });
-  expect(run()).toMatchObject({
+  const command = ["scripts/reconcile.mjs", "import", "--from", "vuepress", notes, course];
+  expect(spawnSync(process.execPath, command, { cwd: platform, encoding: "utf8" })).toMatchObject({
     status: 1,
-    stdout: expect.stringContaining("Fix the 1 error above"),
+    stdout: expect.stringMatching(/^Tool: VitePress[^]*Fix the 1 error above/),
   });
 });

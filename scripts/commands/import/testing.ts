@@ -2,7 +2,7 @@
 import { existsSync, mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { onTestFinished } from "vitest";
+import { onTestFinished, vi } from "vitest";
 import { checkContent } from "@/lib/content/assemble/check-content";
 import { memoryFiles } from "@/lib/content/files/files";
 import { parseManifest } from "@/lib/content/course/manifest";
@@ -14,6 +14,7 @@ import { writeFileAtomic } from "@/lib/files";
 import type { Locale } from "@/lib/i18n/locales";
 import { readTree } from "../../shared/course/mirror";
 import { importNotes, type Imported, type ImportOptions } from "./import-notes";
+import type main from "./main";
 
 export const picture = '<svg xmlns="http://www.w3.org/2000/svg" width="8" height="8"/>';
 
@@ -77,6 +78,20 @@ export function notesWith(files: Files) {
     /** The text of all files that the course has. */
     everything: () => [...readTree(course, ["content"]).values()].join("\n"),
   };
+}
+
+/** Runs the command's action in this process, which has loaded its modules already. */
+export async function runCommand(...args: Parameters<typeof main>) {
+  const { default: run } = await import("./main");
+  using log = vi.spyOn(console, "log").mockImplementation(() => {});
+  using error = vi.spyOn(console, "error").mockImplementation(() => {});
+  try {
+    await run(...args);
+    const [stdout, stderr] = [log, error].map(({ mock }) => mock.calls.join("\n"));
+    return { status: process.exitCode ?? 0, stdout, stderr };
+  } finally {
+    process.exitCode = undefined;
+  }
 }
 
 export const skippedIn = ({ skipped }: Imported): string[] =>

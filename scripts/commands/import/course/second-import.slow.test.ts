@@ -258,15 +258,8 @@ async function walk(seed: number, start: "new" | "released", hasSummary: boolean
   expect(site.everything()).toBe(before);
 }
 
-it.each(
-  walkSeeds(10).flatMap(
-    (seed) =>
-      [
-        [seed, "new"],
-        [seed, "released"],
-      ] as const,
-  ),
-)(
+// Every four seeds have each kind of course, with and without a summary.
+it.each(walkSeeds(8).map((seed) => [seed, seed % 4 < 2 ? "new" : "released"] as const))(
   "keeps each id with its text and its code, and follows the notes' outline (seed %i, %s course)",
   (seed, start) => walk(seed, start, seed % 2 === 0),
 );

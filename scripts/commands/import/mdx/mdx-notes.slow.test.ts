@@ -1,12 +1,10 @@
-import { spawnSync } from "node:child_process";
 import { appendFileSync, existsSync, renameSync, rmSync, symlinkSync } from "node:fs";
 import path from "node:path";
 import { afterEach, describe, expect, it, vi } from "vitest";
-import { root as platform } from "../../../launcher/root.mjs";
 import { checkPlan } from "../check";
 import { importNotes, type Imported } from "../import-notes";
 import { listFindings } from "../report";
-import { notesWith, picture, skippedIn, titlesIn, unconvertedIn } from "../testing";
+import { notesWith, picture, runCommand, skippedIn, titlesIn, unconvertedIn } from "../testing";
 
 const allowed = { allowCode: async () => true, check: checkPlan };
 const component = (text: string, imports = "") =>
@@ -504,20 +502,15 @@ describe("importing again", () => {
   });
 });
 
-it("names the flag when it cannot ask, and then the packages", () => {
+it("names the flag when it cannot ask, and then the packages", async () => {
   const { notes, course } = notesWith({
     "a.mdx": 'import Chart from "chart";\n\nText.\n\n<Chart />',
   });
-  const run = (...flags: string[]) =>
-    spawnSync(process.execPath, ["scripts/reconcile.mjs", "import", notes, course, ...flags], {
-      cwd: platform,
-      encoding: "utf8",
-    });
-  expect(run()).toMatchObject({
+  expect(await runCommand(notes, course, {})).toMatchObject({
     status: 0,
     stdout: expect.stringMatching(/add --allow-code .*\n {2}a\.mdx:5 {2}<Chart>/),
   });
-  expect(run("--allow-code")).toMatchObject({
+  expect(await runCommand(notes, course, { allowCode: true })).toMatchObject({
     status: 0,
     stdout: expect.stringContaining("  npm install --ignore-scripts chart\n  npm run dev"),
   });
