@@ -29,7 +29,8 @@ import { keyOf, pick, type Reach, type Semester } from "./semester";
 import { expectEverythingCounts, expectFairTotals } from "./totals";
 
 const databases = onSqlite();
-const seeds = walkSeeds(Number(process.env.TERMS ?? 4));
+// Semesters 3 and 4 have both LMSs, both kinds of exam, and a mission with and without a time limit.
+const seeds = walkSeeds(Number(process.env.TERMS ?? 2), 3);
 const stepsInSemester = 110;
 
 /** Sections differ in dates and points, and some lack an item. The clocks go forward on the second day. */

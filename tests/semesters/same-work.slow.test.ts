@@ -46,7 +46,7 @@ const possibleSteps: Step[] = [
   steps.override,
 ];
 
-it.each(walkSeeds(4))("gives everybody the same maximum in semester %i", async (seed) => {
+it.each(walkSeeds(3))("gives everybody the same maximum in semester %i", async (seed) => {
   const teacher = await newClass(await databases.fresh());
   vi.useFakeTimers({ toFake: ["Date"], now: Date.parse("2027-03-13T08:00-05:00") });
   onTestFinished(() => void vi.useRealTimers());

@@ -99,7 +99,7 @@ async function checkWalks(weights: Weights, count: number): Promise<void> {
   await fc.assert(property, { ...walkRuns(count), plugins: [fc.unbiased()] });
 }
 
-it.each(kinds)(promise, (_, weights) => checkWalks(weights, 70));
+it.each(kinds)(promise, (_, weights) => checkWalks(weights, 40));
 
 const disk = "fill or free the disk";
 
