@@ -155,6 +155,8 @@ it.skipIf(process.platform === "win32").each(calls.map(([line, read]) => [line, 
       RECONCILE_FOLDER: home,
       DATA_DIR: path.join(home, "data"),
       XDG_CONFIG_HOME: home,
+      // The commands would each compile the same modules.
+      NODE_COMPILE_CACHE: path.join(home, "compile-cache"),
     };
     const { status, stdout } = spawnSync("sh", ["-c", `${functions}\n${line}`], {
       cwd: home,

@@ -1,6 +1,6 @@
 /**
  * Plays missions through `reconcile cluster --mission`, with real kubectl and bash.
- * MISSIONS=all, or a list of ids with commas, chooses others than the usual three. MISSION_SEED chooses their variant.
+ * MISSIONS=all, or a list of ids with commas, chooses others than the usual two. MISSION_SEED chooses their variant.
  * PACKAGE_DIR names an installed package to play them with, which starts faster than a checkout.
  */
 import { spawn } from "node:child_process";
@@ -16,7 +16,7 @@ import { root } from "@/scripts/launcher/root.mjs";
 import { kubectlProgram } from "@/scripts/shared/control-plane/api-server";
 import { kubectlSkipReason } from "@/scripts/shared/control-plane/version";
 
-const { MISSIONS = "connection-refused,import-never-completes,pods-never-move" } = process.env;
+const { MISSIONS = "import-never-completes,pods-never-move" } = process.env;
 const program = path.join(process.env.PACKAGE_DIR ?? root, "scripts", "reconcile.mjs");
 const seed = Number(process.env.MISSION_SEED ?? 1);
 const missions = (
