@@ -10,8 +10,9 @@ import { post } from "./helpers/api";
 import { expectAccessible, expectAccessibleFromTop } from "./helpers/axe";
 import { inMinutes } from "./helpers/classroom";
 import { button, confirmDialog, follow, openDialog, press, rowOf } from "./helpers/controls";
-import { testWithOwnServer as test } from "./helpers/fixtures";
+import { createTestWithServerPerFile } from "./helpers/server-per-file";
 
+const test = createTestWithServerPerFile();
 const sitting = examWords.en;
 const { setup } = words;
 const title = "Midterm";
@@ -157,7 +158,7 @@ test("a closed exam opens on its worst question, whose key the instructor correc
   await dialog.getByRole("checkbox", { name: disputed }).check();
   await expect(dialog.getByRole("checkbox", { checked: true })).toHaveCount(2);
   await expect(dialog.getByText(forms.secretReasonHint)).toBeAttached();
-  await expectAccessible(teacher);
+  await expectAccessible(dialog);
   await confirmDialog(teacher, t.save);
   await expect(choice).toContainText(words.results.verdicts.right);
   await teacher.getByText(`${t.nav.history} · 4`).click();

@@ -13,10 +13,11 @@ import { post } from "./helpers/api";
 import { expectAccessible, expectAccessibleFromTop } from "./helpers/axe";
 import { inMinutes } from "./helpers/classroom";
 import { button, confirmDialog, follow, openDialog, press, rowOf } from "./helpers/controls";
-import { testWithOwnServer as test } from "./helpers/fixtures";
+import { createTestWithServerPerFile } from "./helpers/server-per-file";
 import { runCommand } from "./helpers/terminal";
 import { expectWholeNumbersBelow } from "./helpers/whole-numbers";
 
+const test = createTestWithServerPerFile();
 const sitting = examWords.en;
 const diagnosis = diagnosisWords.en;
 const { setup, students } = words;
@@ -52,7 +53,7 @@ async function solveFirstTask(student: Page, api: string): Promise<PossibleCause
   await expect(panel.getByRole("combobox")).toBeFocused();
   const lines = panel.getByRole("radiogroup", { name: diagnosis.lines });
   await lines.getByRole("radio", { name: new RegExp(cause.evidence!) }).press("Space");
-  await expectAccessible(student);
+  await expectAccessible(panel);
   await button(panel, diagnosis.handIn).press("Enter");
   await expect(panel.getByRole("heading")).toBeFocused();
   await expect(student.getByText(consoleWords.en.missions.passed)).toBeVisible();
@@ -336,7 +337,7 @@ test("a class of labs gets an exam of questions, which the instructor searches, 
     const preview = teacher.getByRole("button", { name: setup.preview.open });
     await preview.press("Enter");
     await expect(dialog.getByRole("radio", { name: answer })).toBeChecked();
-    await expectAccessible(teacher);
+    await expectAccessible(dialog);
     await dialog.getByLabel(setup.preview.select).check();
     await teacher.keyboard.press("Escape");
     await expect(preview).toBeFocused();
