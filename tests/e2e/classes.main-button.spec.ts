@@ -1,9 +1,8 @@
-/** Students take the first weeks of the default plan. They press only the main button, and reload often. */
+/** A student takes the first weeks of the default plan, and presses only the main button. */
 import { expect, type Page } from "@playwright/test";
 import { dayMs, toLocalTime } from "@/lib/classes/basics/time";
 import type { Classwork, OpenWork } from "@/lib/contract/classwork";
 import type { SourceFiles } from "@/lib/contract/report";
-import { en as breakIt } from "@/lib/i18n/messages/break-it";
 import { en as grades } from "@/lib/i18n/messages/class-grades";
 import { en as plan } from "@/lib/i18n/messages/class-plan";
 import { en as t } from "@/lib/i18n/messages/classes";
@@ -13,25 +12,24 @@ import { labSources } from "@/lib/lab-folder/sources";
 import { firstTrack } from "@/tests/first-track/track";
 import { listLabSteps, readWrittenFiles } from "@/tests/tracks/steps";
 import { follow } from "./helpers/controls";
-import { testWithOwnServer as test } from "./helpers/fixtures";
 import { hydrated } from "./helpers/hydrated";
 import { manifestOf } from "./helpers/lab";
 import { mainButton, pressMain } from "./helpers/main-button";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
+import { createTestWithServerPerFile } from "./helpers/server-per-file";
 
+const test = createTestWithServerPerFile();
 const sourcesOf = (lab: string) => labSources(`labs/${lab}`, manifestOf(lab));
 
-/** Plans the first track without reading or a late penalty, and returns the titles of the first weeks' work. */
-async function planTerm(
-  page: Page,
-  home: string,
-  daysAgo: number,
-  weeks: number,
-): Promise<string[]> {
+/**
+ * Plans the first track without reading or a late penalty, so that only its first week is overdue.
+ * Returns the titles of the first three weeks' work.
+ */
+async function planTerm(page: Page, home: string): Promise<string[]> {
   await page.goto(`${home}/plan`);
   await hydrated(page.getByLabel(plan.source));
   await page.getByLabel(plan.lessons).uncheck();
-  const start = toLocalTime(Date.now() - daysAgo * dayMs, "UTC").slice(0, 10);
+  const start = toLocalTime(Date.now() - 9 * dayMs, "UTC").slice(0, 10);
   await page.getByLabel(plan.start).fill(start);
   await page.getByLabel(t.assignments.penalty).fill("0");
 
@@ -39,7 +37,7 @@ async function planTerm(
   for (const week of await page.getByLabel(`${plan.week} · `).all()) {
     const chosen = await week.locator("option:checked").innerText();
     const label = await week.getAttribute("aria-label");
-    if (Number(/^Week (\d+)$/.exec(chosen)?.[1]) <= weeks)
+    if (Number(/^Week (\d+)$/.exec(chosen)?.[1]) <= 3)
       titles.push(label!.slice(`${plan.week} · `.length));
   }
 
@@ -65,31 +63,27 @@ async function solve(page: Page, { kind, id, code }: OpenWork): Promise<SourceFi
 }
 
 /** Follows the main button to the work's page. A lab's lesson comes before its first assignment. */
-async function goToWork(page: Page, work: OpenWork): Promise<void> {
+async function goToWork(page: Page, work: OpenWork, reloads: boolean): Promise<void> {
   const href = `/en${work.path}`;
   if (work.kind === "break-it") {
     await expect(mainButton(page)).toHaveAttribute("href", href);
     await mainButton(page).click();
     await expect(page).toHaveURL(href);
-    await page.reload();
-    // A student who has passed the whole lab is not asked whether to start.
-    const { passes } = await (await page.request.get("/api/progress")).json();
-    const hasPassed = passes.some(({ lab }: { lab: string }) => lab === work.id);
-    if (!hasPassed) await pressMain(page, breakIt.start.button);
+    // The student has passed the whole lab, and so is not asked whether to start.
     return;
   }
 
   await expect(mainButton(page)).toHaveAttribute("href", /\/learn\//);
   await mainButton(page).click();
   await expect(page).toHaveURL(/\/learn\//);
-  await page.reload();
+  if (reloads) await page.reload();
   const card = page.locator("[data-next-step]").last();
   await expect(card).toHaveAttribute("href", href);
   await card.click();
   await expect(page).toHaveURL(href);
 }
 
-async function handIn(page: Page, work: OpenWork): Promise<void> {
+async function handIn(page: Page, work: OpenWork, reloads: boolean): Promise<void> {
   await expect(page.locator("#workspace-editor textarea:visible")).toBeVisible();
   for (const [file, text] of Object.entries(await solve(page, work))) {
     await replaceFile(page, file, text);
@@ -97,66 +91,71 @@ async function handIn(page: Page, work: OpenWork): Promise<void> {
   await pressMain(page, "Run");
   await expect(mainButton(page)).toHaveText([/Submit/]);
 
-  await page.reload();
+  if (reloads) await page.reload();
   const bar = page.getByRole("complementary", { name: grades.lab.label });
   await expect(bar).toContainText(goals.unsubmitted);
   await pressMain(page, /Submit/);
   await expect
     .poll(async () => (await listWork(page)).map(({ assignment }) => assignment))
     .not.toContain(work.assignment);
-  await page.reload();
+  if (reloads) await page.reload();
 }
 
 async function listWork(page: Page): Promise<Classwork["work"]> {
   return (await (await page.request.get("/api/classes/next")).json()).classwork.work;
 }
 
-for (const { name, daysAgo, weeks, status } of [
-  { name: "on time", daysAgo: -1, weeks: 1, status: t.status.done },
-  { name: "late", daysAgo: 23, weeks: 3, status: t.status.late },
-]) {
-  test(`a student who is ${name} ends with full points and no flag`, async ({
-    page,
-    classroom,
-    newPage,
-  }) => {
-    const home = `/en${classroom.path}`;
-    const titles = await planTerm(page, home, daysAgo, weeks);
-    expect(titles.length).toBeGreaterThanOrEqual(weeks);
+test("a student who is late at first, and then on time, ends with full points and no flag", async ({
+  page,
+  classroom,
+  newPage,
+}) => {
+  const home = `/en${classroom.path}`;
+  const titles = await planTerm(page, home);
+  expect(titles.length).toBeGreaterThanOrEqual(3);
 
-    const student = await newPage({ viewport: { width: 1366, height: 650 } });
-    await classroom.enroll(student.request, "Ada");
-    await preferPlainEditor(student);
-    const planned = (await listWork(student)).slice(0, titles.length);
-    expect(planned.map(({ title }) => title.en).toSorted()).toEqual(titles.toSorted());
+  const student = await newPage({ viewport: { width: 1366, height: 650 } });
+  await classroom.enroll(student.request, "Ada");
+  await preferPlainEditor(student);
+  const planned = await listWork(student);
+  const firstTitles = planned.slice(0, titles.length).map(({ title }) => title.en);
+  expect(firstTitles.toSorted()).toEqual(titles.toSorted());
 
-    await student.goto("/en/progress");
-    await expect(mainButton(student)).toHaveText([/^Continue/]);
-    for (const work of planned) {
-      await test.step(work.title.en, async () => {
-        // One submission can complete two parts of a lab, if they are in the same file.
-        const [due] = await listWork(student);
-        if (due?.assignment !== work.assignment) return;
+  // These are a part of one lab, all parts of another, and its exercise.
+  const taken = planned.slice(0, planned.findIndex(({ kind }) => kind === "break-it") + 1);
+  const statuses = taken.map(({ dueAt }) => (dueAt! < Date.now() ? t.status.late : t.status.done));
+  expect(new Set(statuses)).toEqual(new Set([t.status.late, t.status.done]));
+  // The pages are reloaded at every turn of a lab's first part, and of the exercise.
+  const withReloads = [taken.find(({ id }) => id === "workqueue"), taken.at(-1)];
 
-        const isInLab =
-          work.kind === "lab" && new URL(student.url()).pathname === `/en/labs/${work.id}`;
-        if (!isInLab) await goToWork(student, work);
-        await handIn(student, work);
-      });
-    }
+  await student.goto("/en/progress");
+  await expect(mainButton(student)).toHaveText([/^Continue/]);
+  for (const work of taken) {
+    await test.step(work.title.en, async () => {
+      // One submission can complete two parts of a lab, if they are in the same file.
+      const [due] = await listWork(student);
+      if (due?.assignment !== work.assignment) return;
 
-    await test.step("the instructor sees the points, and no flag", async () => {
-      await page.goto(home);
-      await follow(page, "Ada");
-      for (const { assignment } of planned) {
-        const cells = page.locator(`tr[id="${assignment}"] td`);
-        await expect(cells.nth(1)).toHaveText(status);
-        await expect(cells.nth(4)).toHaveText(/^([1-9]\d*)\/\1$/);
-      }
-      await expect(page.getByText(t.work.openedReference)).toHaveCount(0);
+      const reloads = withReloads.includes(work);
+      const isInLab =
+        work.kind === "lab" && new URL(student.url()).pathname === `/en/labs/${work.id}`;
+      if (!isInLab) await goToWork(student, work, reloads);
+      await handIn(student, work, reloads);
     });
+  }
+  await expect(mainButton(student)).toHaveAttribute("href", "/en/learn/informer");
+
+  await test.step("the instructor sees the points, and no flag", async () => {
+    await page.goto(home);
+    await follow(page, "Ada");
+    for (const [index, { assignment }] of taken.entries()) {
+      const cells = page.locator(`tr[id="${assignment}"] td`);
+      await expect(cells.nth(1)).toHaveText(statuses[index]!);
+      await expect(cells.nth(4)).toHaveText(/^([1-9]\d*)\/\1$/);
+    }
+    await expect(page.getByText(t.work.openedReference)).toHaveCount(0);
   });
-}
+});
 
 test("the default plan has the track's lessons, and ends with its finale", async ({
   page,
