@@ -1,6 +1,7 @@
 /** Tests the warnings about unsupported browsers and about Safari deleting stored work. */
 import { expect, test } from "@playwright/test";
 import { createAccount } from "./helpers/api";
+import { preferPlainEditor } from "./helpers/plain-editor";
 import { runCommand } from "./helpers/terminal";
 
 test("an old browser is told which versions work, and a current one is not", async ({ page }) => {
@@ -27,6 +28,7 @@ test.describe("in Safari", () => {
 
   test("a guest is reminded each day to back up their work, and does so", async ({ page }) => {
     const reminder = page.getByRole("note").filter({ hasText: "after 7 days" });
+    await preferPlainEditor(page);
     await page.goto("/en/labs/workqueue");
     await reminder.getByRole("button", { name: "Remind me tomorrow" }).click();
     await expect(reminder).toBeHidden();

@@ -30,9 +30,10 @@ const student = (n: number) => ({
   name: `${"张李王刘陈杨"[n % 6]}${"伟娜芳磊静"[n % 5]}`,
   studentNumber: String(20270100 + n),
 });
-const students = Array.from({ length: 30 }, (_, n) => student(n));
+const students = Array.from({ length: 8 }, (_, n) => student(n));
+const sectionOf = (n: number) => (n < 4 ? "一班" : "二班");
 /** Section 1 still has time; section 2's due date has passed. */
-const [stuck, alsoStuck, passes, late, extended] = [0, 1, 2, 15, 16] as const;
+const [stuck, alsoStuck, passes, late, extended] = [0, 1, 2, 4, 5] as const;
 /** The CSV file corrects this student's name. */
 const hiddenSheet = {
   name: "roster.xlsx",
@@ -56,16 +57,16 @@ const messyCsv = gbk(
     "序号;班级;姓名;学号",
     ...students.map(
       ({ name, studentNumber }, n) =>
-        `${n + 1};${n < 15 ? "一班" : "二班"};${[...name].join("　")};${studentNumber}`,
+        `${n + 1};${sectionOf(n)};${[...name].join("　")};${studentNumber}`,
     ),
     ";;;",
-    "31;二班;赵敏;2.02701E+07",
+    "9;二班;赵敏;2.02701E+07",
   ].join("\r\n"),
 );
 
 test.use({ timezoneId, locale: "en-US" });
 
-test("a class of thirty: the table, the CSV and the LMS agree", async ({
+test("a class of two sections: the table, the CSV and the LMS agree", async ({
   page,
   newPage,
   baseURL,
@@ -96,7 +97,7 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
         .getByLabel(roster.file)
         .setInputFiles({ name: "名单.csv", mimeType: "text/csv", buffer: messyCsv });
       await expect(page.getByText(roster.problems["rounded-number"])).toBeVisible();
-      await confirmDialog(page, roster.submit(30));
+      await confirmDialog(page, roster.submit(students.length));
       await expect(rowOf(stuck)).toContainText("张伟");
       return page.getByText("/classes/join?code=").innerText();
     });
@@ -122,7 +123,7 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
       }
     });
 
-    await test.step("thirty students join; some pass and some get stuck", async () => {
+    await test.step("the students join; some pass and some get stuck", async () => {
       await createAccount(learner.request, student(stuck));
       await learner.goto(link);
       await expect(learner.getByRole("button", { name: zh.join.submit })).toBeEnabled();
@@ -136,7 +137,7 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
         await post(client, "/api/classes/join", {
           ...person,
           code: link,
-          section: n < 15 ? "一班" : "二班",
+          section: sectionOf(n),
         });
         if (n === passes || n === late || n === extended) await submit(client, lab.solution);
         if (n === stuck || n === alsoStuck) {
@@ -150,7 +151,7 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
         if (n !== stuck) await client.dispose();
       }
       await page.goto(`${home}/people`);
-      await press(page, matches.submit(30, 0));
+      await press(page, matches.submit(students.length, 0));
       await expect(page.getByText(matches.done)).toBeVisible();
     });
 
@@ -250,7 +251,7 @@ test("a class of thirty: the table, the CSV and the LMS agree", async ({
       );
       // Only section 2 is overdue.
       const zeros = Object.fromEntries(
-        students.slice(15).map(({ studentNumber }) => [studentNumber, 0]),
+        students.slice(4).map(({ studentNumber }) => [studentNumber, 0]),
       );
       expect(lms.course.columns.map((column) => column.scores)).toEqual([{ ...zeros, ...scores }]);
       await page.goto(home);

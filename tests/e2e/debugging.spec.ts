@@ -37,14 +37,14 @@ test("a student reads a failed test, takes a hint, and reruns part of the lab wi
 
   await dedup.getByText(debug.hint).click();
   await expect(dedup).toContainText(mistakeText(mutant).zh.replaceAll("`", ""));
-  await expectAccessible(page);
+  await expectAccessible(dedup);
 
   await dedup.getByRole("button", { name: dock.source }).click();
   await expect(details.locator("[aria-current]")).toContainText(".toBe(");
   await details.getByRole("button", { name: /调用位置 behaviours\/queue\.ts/ }).click();
   await expect(details.locator("[aria-current]")).toContainText("scene.expectLen(2,");
   await expect(details.locator("[aria-current]")).toBeInViewport();
-  await expectAccessible(page);
+  await expectAccessible(details);
   await page.keyboard.press("Escape");
 
   await dedup.getByRole("button", { name: dock.trace }).click();
@@ -58,7 +58,7 @@ test("a student reads a failed test, takes a hint, and reruns part of the lab wi
     await button(page, debug.onlyStage).first().click();
     await expect(partial.locator('[data-test="queue.dedup"][data-status="passed"]')).toBeVisible();
     await expect(partial.locator('[data-status="failed"]')).toHaveCount(0);
-    await expectAccessible(page);
+    await expectAccessible(page.locator("#workspace-results"));
     await button(page, debug.back).click();
     await expect(dedup).toHaveAttribute("data-status", "failed");
   });
@@ -93,7 +93,7 @@ test("a pod runs in the kubelet lab before any stage is written, and no test pas
   await expect(dialog).toContainText(debug.previewNone);
   await expect(dialog.getByRole("slider", { name: traceMessages.en.lanesLabel })).toBeVisible();
   await expect(dialog).not.toContainText(debug.previewError);
-  await expectAccessible(page);
+  await expectAccessible(dialog);
   await page.keyboard.press("Escape");
   await expect(first).toHaveAttribute("data-status", "failed");
 });

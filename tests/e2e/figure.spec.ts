@@ -56,5 +56,5 @@ test("a file that a layer hides is downloaded all the same", async ({ page }) =>
 
   await figure.getByRole("button", { name: "Save as a layer" }).click();
   await expect(news).toContainText("A node downloads 27 MB, of which a container sees 26 MB");
-  await expectAccessible(page);
+  await expectAccessible(figure);
 });

@@ -3,6 +3,7 @@ import { gzipSync } from "node:zlib";
 import { expect, test, type Page } from "@playwright/test";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { hydrated } from "./helpers/hydrated";
+import { preferPlainEditor } from "./helpers/plain-editor";
 
 async function visit(page: Page, path: string) {
   await page.goto(path);
@@ -40,6 +41,7 @@ test("search loads on first use, and leads to a heading with the keyboard", asyn
 test("search recovers from a failed download, and opens a lab at the stage found", async ({
   page,
 }) => {
+  await preferPlainEditor(page);
   await visit(page, "/en/about");
   await page.route("**/index.json", (route) => route.abort(), { times: 1 });
   await page.keyboard.press("Control+k");

@@ -192,6 +192,7 @@ test("a track's stages are verified without a class, whatever the other stages d
   await hydrated(page.locator("[data-next-step]"));
   await page.locator("[data-next-step]").click();
   await submitFromTerminal(page, lab, admissionBasics);
+  await preferPlainEditor(page);
   await page.goto(`/en/labs/${lab}`);
   await showTab(page, words.pane.results);
   await expect(resultsOf(page).getByText("Stages 1–6 verified", { exact: true })).toBeVisible();
