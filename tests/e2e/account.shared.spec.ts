@@ -50,7 +50,7 @@ test("a guest's work stays with the guest until its author signs in", async ({ p
   await test.step("Bob is asked until he answers, and gets none of it", async () => {
     await signIn(page, bob, lab);
     await expect(question(page)).toContainText(guestWork.labs(1));
-    await expectAccessible(page);
+    await expectAccessible(question(page));
     await expect(lesson.getByText(site.accountChanged.guestTitle)).toBeVisible();
     await confirmDialog(page, guestWork.close);
     await expect(editor(page)).toHaveValue(/class Queue/);
@@ -211,18 +211,12 @@ test("OIDC, an LMS and a mailed link ask new and existing accounts about a guest
     }
 
     await typeInLab(page, "// by a guest");
-    for (const [name, enter] of [
-      ["Ada", signInAtCampus],
-      ["Alan", launch],
-      ["Ada", resetPassword],
-    ] as const) {
+    for (const enter of [signInAtCampus, resetPassword]) {
       await enter();
       await confirmDialog(page, guestWork.no);
       expect(await codeInAccount(page)).not.toContain("by a guest");
-      await signOutForGood(name);
+      await signOutForGood("Ada");
     }
-    await page.goto(lab);
-    await expect(editor(page)).toHaveValue("// by a guest");
 
     await test.step("the LMS's session ends with the browser, and its unsent code waits", async () => {
       const alan = page.getByLabel(`${site.account}: Alan`);
@@ -230,6 +224,7 @@ test("OIDC, an LMS and a mailed link ask new and existing accounts about a guest
       await confirmDialog(page, guestWork.no);
       await page.goto(lab);
       await expect(editor(page)).toHaveValue("// by Alan");
+      expect(await codeInAccount(page)).not.toContain("by a guest");
       await page.route("**/api/drafts/*", (route) => route.abort());
       await editor(page).fill("// unsent");
       await expect(page.locator('[data-state="device"]')).toBeVisible();

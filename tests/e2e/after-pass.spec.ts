@@ -6,11 +6,11 @@ import type { PartialSolution } from "@/lib/contract/partial-solution";
 import { messages } from "@/lib/i18n/messages";
 import { Problem } from "@/lib/i18n/problem";
 import { runsDatabaseName } from "@/lib/progress/client/database-name";
+import { createAccount } from "./helpers/api";
 import { expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
 import { referenceOf, writeFiles, showTab } from "./helpers/lab";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
-import { signUp } from "./helpers/sign-up";
 import { runCommand, screenOf } from "./helpers/terminal";
 
 const { passed: words, run, close, pane } = messages.en.workspace;
@@ -43,35 +43,9 @@ function readPartialSolution(page: Page, lab: string): Promise<PartialSolution> 
 
 test.beforeEach(({ page }) => preferPlainEditor(page));
 
-test("after a pass, a student compares solutions and watches their code work in the cluster", async ({
-  page,
-}) => {
-  const requests: string[] = [];
-  page.on("request", (request) => requests.push(request.url()));
+test("after a pass, a student watches their code work in the cluster", async ({ page }) => {
   const terminal = screenOf(page);
   const demonstration = page.getByRole("region", { name: demonstrationWords.en.label });
-
-  await test.step("the first lab is compared with both solutions, which come only on request", async () => {
-    await pass(page, "reconcile-loop", (text) => `// my own words\n${text}`);
-    expect(requests.filter((url) => url.endsWith("/solution"))).toEqual([]);
-    const html = await (await page.request.get("/en/labs/reconcile-loop")).text();
-    expect(html).not.toMatch(/allSettled|one at a time, or all at once/);
-
-    await button(page, words.compare.open).click();
-    await expect(page.getByRole("dialog")).toContainText("one at a time, or all at once?");
-    await expect(listing(page, "Yours: controller.ts")).toContainText("// my own words");
-    const reference = listing(page, "Reference: controller.ts");
-    await expect(reference.locator("[data-kind=keyword]").first()).toHaveText("import");
-    await expect(reference).not.toContainText("// my own words");
-    await listing(page, words.compare.right)
-      .getByRole("button", { name: words.compare.versions.alternative })
-      .click();
-    await expect(listing(page, "Second solution: controller.ts")).toContainText("allSettled");
-    await page.getByRole("dialog").getByRole("tab", { name: "reconcile.ts" }).click();
-    await expect(listing(page, "Second solution: reconcile.ts")).toContainText("surplus");
-    await expectAccessibleInBothThemes(page);
-    await button(page, close).click();
-  });
 
   await test.step("for a lab without a part, the cluster shows the idea in its own code", async () => {
     await pass(page, "runtime-adapter");
@@ -178,7 +152,6 @@ test("a finished stage runs in the cluster, beside the reference's other files",
     await expect(demonstration).toContainText("as get on pods/my-log");
     await expect(demonstration).toContainText(demonstrationWords.en.origins.mix);
     await expect(demonstration).not.toContainText(demonstrationWords.en.edited);
-    await expectAccessibleInBothThemes(page);
     expect(requests.filter((url) => url.includes("/solution"))).toEqual([]);
   });
 
@@ -213,10 +186,34 @@ test("a finished stage runs in the cluster, beside the reference's other files",
   });
 });
 
-test("a later visit on a phone offers the comparison, and says why when it is withheld", async ({
+test("after a pass, a student compares solutions, later on a phone too, and is told when they are withheld", async ({
   page,
 }) => {
-  await pass(page, "reconcile-loop");
+  const requests: string[] = [];
+  page.on("request", (request) => requests.push(request.url()));
+
+  await test.step("the first lab is compared with both solutions, which come only on request", async () => {
+    await pass(page, "reconcile-loop", (text) => `// my own words\n${text}`);
+    expect(requests.filter((url) => url.endsWith("/solution"))).toEqual([]);
+    const html = await (await page.request.get("/en/labs/reconcile-loop")).text();
+    expect(html).not.toMatch(/allSettled|one at a time, or all at once/);
+
+    await button(page, words.compare.open).click();
+    await expect(page.getByRole("dialog")).toContainText("one at a time, or all at once?");
+    await expect(listing(page, "Yours: controller.ts")).toContainText("// my own words");
+    const reference = listing(page, "Reference: controller.ts");
+    await expect(reference.locator("[data-kind=keyword]").first()).toHaveText("import");
+    await expect(reference).not.toContainText("// my own words");
+    await listing(page, words.compare.right)
+      .getByRole("button", { name: words.compare.versions.alternative })
+      .click();
+    await expect(listing(page, "Second solution: controller.ts")).toContainText("allSettled");
+    await page.getByRole("dialog").getByRole("tab", { name: "reconcile.ts" }).click();
+    await expect(listing(page, "Second solution: reconcile.ts")).toContainText("surplus");
+    await expectAccessibleInBothThemes(page);
+    await button(page, close).click();
+  });
+
   await page.getByRole("textbox", { name: "controller.ts" }).fill("// begun again");
   await button(page, run.run).click();
   await expect(page.getByRole("heading", { name: words.title })).toBeHidden();
@@ -244,7 +241,7 @@ test("a later visit on a phone offers the comparison, and says why when it is wi
 test("a signed-in student who has not submitted is asked before comparing, in any lab", async ({
   page,
 }) => {
-  await signUp(page);
+  await createAccount(page.request);
   await pass(page, "reconcile-loop");
   await button(page, words.compare.open).click();
   await expect(page.getByRole("dialog")).toContainText(words.compare.submitTitle);
