@@ -11,6 +11,7 @@ import { hydrated } from "./helpers/hydrated";
 import { preferPlainEditor } from "./helpers/plain-editor";
 import { signOut } from "./helpers/sign-out";
 import { runCommand } from "./helpers/terminal";
+import { withoutTypeScript } from "./helpers/without-typescript";
 
 const { site, account } = messages.en;
 
@@ -46,6 +47,7 @@ async function expectSignOutToSend(page: Page, name: string, text: string): Prom
 
 test("signing out sends a lab's code from any page, or asks", async ({ page }) => {
   await preferPlainEditor(page);
+  await withoutTypeScript(page);
   await createAccount(page.request);
   await blockSaves(page, "// late");
   await page.goto("/en/labs/workqueue");

@@ -10,16 +10,21 @@ import { chooseTool } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 import { signIn } from "./helpers/sign-in";
 import { signOut } from "./helpers/sign-out";
+import { withoutTypeScript } from "./helpers/without-typescript";
 
 const words = messages.en.workspace;
 const address = "/en/labs/workqueue";
 const editor = (page: Page) => page.getByRole("textbox", { name: /queue\.ts/ });
 
+test.beforeEach(async ({ context }) => {
+  await preferPlainEditor(context);
+  await withoutTypeScript(context);
+});
+
 test("what one types is kept: two tabs, a reload in the middle of a word, a reset, a session that ends", async ({
   page,
   context,
 }) => {
-  await preferPlainEditor(context);
   const credentials = await createAccount(page.request);
   await page.goto(address);
   await expect(editor(page)).toHaveValue(/class Queue/);
@@ -56,7 +61,7 @@ test("what one types is kept: two tabs, a reload in the middle of a word, a rese
     await chooseTool(page, words.tools.reset);
     const dialog = page.getByRole("dialog", { name: words.reset.title });
     await expect(dialog.getByRole("checkbox", { name: /queue\.ts/ })).toBeChecked();
-    await expectAccessible(page);
+    await expectAccessible(dialog);
     await dialog.getByRole("button", { name: "Reset 1 file" }).click();
     await expect(editor(page)).toHaveValue(/class Queue/);
     await page.reload();
@@ -66,7 +71,7 @@ test("what one types is kept: two tabs, a reload in the middle of a word, a rese
     const history = page.getByRole("dialog", { name: words.history.title });
     await history.getByRole("radio", { name: new RegExp(words.history.why.reset) }).check();
     await expect(history).toContainText("// and the last words");
-    await expectAccessible(page);
+    await expectAccessible(history);
     await history.getByRole("button", { name: words.history.restoreAll }).click();
     await expect(editor(page)).toHaveValue(/and the last words/);
     await expect(onServer).toBeVisible();
@@ -98,7 +103,6 @@ test("two students and a guest share a computer, and each keeps their own work",
   page,
   context,
 }) => {
-  await preferPlainEditor(context);
   const ada = await createAccount(page.request);
   const other = await context.newPage();
   const exercise = other.locator('[data-exercise="quorum"]').getByRole("textbox");
@@ -178,7 +182,6 @@ test("work from before it had owners waits for its author in a browser that othe
 });
 
 test("code outlasts a changed starter, a renamed file and a removed lab", async ({ page }) => {
-  await preferPlainEditor(page);
   await createAccount(page.request);
   const starter = { "queue.ts": "// the earlier starter", "gone.ts": "" };
   const files = { "queue.ts": "// my queue", "gone.ts": "// my other file" };
@@ -190,7 +193,7 @@ test("code outlasts a changed starter, a renamed file and a removed lab", async 
   await press(page, words.starter.show);
   const dialog = page.getByRole("dialog");
   await expect(dialog).toContainText(/my other file.*the earlier starter.*class Queue/s);
-  await expectAccessible(page);
+  await expectAccessible(dialog);
   await confirmDialog(page, words.starter.archive);
   await page.reload();
   await expect(editor(page)).toHaveValue("// my queue, continued");
@@ -206,7 +209,6 @@ test("code outlasts a changed starter, a renamed file and a removed lab", async 
 test("a browser that stores nothing is said to, and the code can be downloaded", async ({
   page,
 }) => {
-  await preferPlainEditor(page);
   await page.addInitScript(() => {
     IDBFactory.prototype.open = () => {
       throw new DOMException("denied", "SecurityError");

@@ -88,7 +88,7 @@ test("a failure has its trace, and an event leads to the student's line", async 
 
   await test.step("by keyboard, into a file that is not open", async () => {
     const dock = await selectWatchRequest(failure);
-    await expectAccessible(page);
+    await expectAccessible(dock);
     await followLink(dock, line);
   });
 

@@ -11,6 +11,7 @@ import { paste } from "./helpers/lab";
 import { comeBackOnline } from "./helpers/online";
 import { preferPlainEditor } from "./helpers/plain-editor";
 import { giveRole } from "./helpers/shared-admin";
+import { withoutTypeScript } from "./helpers/without-typescript";
 
 const { site, workspace } = messages.en;
 const loadingBar = (page: Page): Locator => page.locator("[data-loading-page]");
@@ -149,6 +150,7 @@ test("a lab shows the student's code before its editor, which then leaves each w
   const long = `    call(${"queue.items[next].key + 'a-b', ".repeat(7)}wrapped);`;
   const chinese = `  // ${"队列为空时（没有元素），等待 add 被调用。".repeat(5)}末尾`;
   const draft = `${`${long.replace("wrapped", "0")}\n`.repeat(20)}first;\n${long}\n${chinese}\nlast;${"\n".repeat(60)}`;
+  await withoutTypeScript(page);
   await page.goto("/en/labs/workqueue");
   await paste(page, draft);
   await page.keyboard.press("ControlOrMeta+s");
