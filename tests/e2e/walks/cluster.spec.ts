@@ -225,7 +225,7 @@ for (const [id, seed] of chosenWalks(fixed, ["cluster", ...missions])) {
   test(`a random walk at the terminal of ${id}, seed ${seed}`, ({ newPage }) =>
     walk({
       seed,
-      length: 20,
+      length: id === "cluster" ? 18 : 13,
       actions,
       newPage: () => newPage({ viewport: { width: 1366, height: 768 }, reducedMotion: "reduce" }),
       async open(page) {

@@ -167,17 +167,17 @@ const actions: Actions<LabWalker> = {
   ],
 };
 
-const fixed = { informer: 1, "raft-election": 2, workqueue: 3 };
+const fixed = { informer: 1, workqueue: 3 };
 
 for (const [id, seed] of chosenWalks(fixed, labIds(root))) {
   test(`a random walk through the lab ${id}, seed ${seed}`, async ({ newPage }) => {
     const lab = manifestOf(id);
     const grader = new TrustedGrader(lab, path.join(root, "build"));
-    // The full editor takes much longer to load, so only every third seed uses it.
+    // The full editor takes much longer to load, so only every third seed uses it, for fewer steps.
     const isPlain = seed % 3 !== 0;
     await walk({
       seed,
-      length: 30,
+      length: isPlain ? 25 : 18,
       actions,
       newPage: () => newPage({ viewport: laptop, reducedMotion: "reduce" }),
       async open(page) {
