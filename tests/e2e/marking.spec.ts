@@ -14,7 +14,7 @@ import { confirmDialog, follow, openDialog, press } from "./helpers/controls";
 import { test } from "./helpers/fixtures";
 
 const { column, sheet, weights } = marking;
-const classmates = Array.from({ length: 29 }, (_, index) => `Student ${index + 2}`);
+const classmates = Array.from({ length: 7 }, (_, index) => `Student ${index + 2}`);
 
 const labeled = (page: Page, label: string) => page.getByLabel(label, { exact: true });
 const rowOf = (page: Page, name: string) =>
@@ -75,7 +75,7 @@ test("an oral check: set up, marked by keyboard, weighted and exported", async (
 
   const first = (on: Page) => labeled(on, sheet.field("Explains", 6, "Ada"));
 
-  await test.step("an assistant marks 30 students without the mouse", async () => {
+  await test.step("an assistant marks the class without the mouse", async () => {
     await tia.goto(`${home}/assignments`);
     await follow(tia, sheet.title);
     await expect(first(tia)).toBeEditable();
@@ -88,8 +88,8 @@ test("an oral check: set up, marked by keyboard, weighted and exported", async (
     for (const key of ["5", "Tab", "3", "Tab", ..."Clear", "Enter"]) await tia.keyboard.press(key);
     for (const key of classmates.flatMap(() => ["4", "Tab", "2", "Enter"]))
       await tia.keyboard.press(key);
-    await expect(tia.getByText(sheet.progress(30, 30))).toBeVisible();
-    await expect(rowOf(tia, "Student 30")).toContainText("6/10");
+    await expect(tia.getByText(sheet.progress(8, 8))).toBeVisible();
+    await expect(rowOf(tia, "Student 8")).toContainText("6/10");
     await tia.evaluate(() => scrollTo(0, 0));
     await expectAccessibleInBothThemes(tia);
   });

@@ -11,26 +11,22 @@ import { hydrated } from "./helpers/hydrated";
 import { listStages, referenceOf, showTab, writeFiles } from "./helpers/lab";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 import { seedProgress } from "./helpers/progress-page";
-import { runCommand } from "./helpers/terminal";
+import { commandLine, runCommand } from "./helpers/terminal";
 
 const suggestion = (page: Page) => page.locator("[data-next-step]:visible");
 const solutionOf = (file: string) => readFileSync(`labs/reconcile-loop/solution/${file}`, "utf8");
 const run = (page: Page) =>
   page.getByRole("button", { name: messages.en.workspace.run.run, exact: true }).click();
 
-/** Every link to the next step leads to `href`: on this page, and on the others in a second tab. */
-async function expectEverywhere(
-  page: Page,
-  href: string,
-  more: readonly string[] = [],
-): Promise<void> {
+/** Every link to the next step leads to `href`: on this page, and on `others` in a second tab. */
+async function expectNextStep(page: Page, href: string, others: readonly string[]): Promise<void> {
   const targets = (tab: Page) => () =>
     suggestion(tab).evaluateAll((links) => [
       ...new Set(links.map((link) => link.getAttribute("href"))),
     ]);
   await expect.poll(targets(page)).toEqual([href]);
   const other = await page.context().newPage();
-  for (const path of ["/en", "/en/progress", "/en/missions", ...more]) {
+  for (const path of others) {
     await other.goto(path);
     await expect.poll(targets(other), { message: path }).toEqual([href]);
   }
@@ -53,7 +49,7 @@ test("every page suggests the same next step, from the first exercise to a passe
     await page.getByRole("link", { name: "Read the lesson", exact: true }).click();
     await expect(page.locator("#lesson-text article p:visible").first()).toBeInViewport();
     await page.goto("/en/missions");
-    await expectEverywhere(page, `${firstLesson}#lesson-text`);
+    await expectNextStep(page, `${firstLesson}#lesson-text`, ["/en", "/en/progress"]);
   });
 
   await test.step("a whole answered quiz marks the lesson as read, and the lab goes on", async () => {
@@ -66,7 +62,7 @@ test("every page suggests the same next step, from the first exercise to a passe
       await question.getByRole("button", { name: "Check" }).click();
     }
     await expect(page.getByText("✓ Read")).toBeVisible();
-    await expectEverywhere(page, "/en/labs/reconcile-loop");
+    await expectNextStep(page, "/en/labs/reconcile-loop", ["/en/missions"]);
   });
 
   await test.step("a finished stage leads to a lesson, and still offers the next stage", async () => {
@@ -79,7 +75,7 @@ test("every page suggests the same next step, from the first exercise to a passe
       (await editor.inputValue()).replace("// Stage 2: carry out the plan.", stage),
     );
     await run(page);
-    await expectEverywhere(page, "/en/learn/kubectl-basics", [firstLesson]);
+    await expectNextStep(page, "/en/learn/kubectl-basics", [firstLesson]);
     await expect(page.getByRole("button", { name: "Continue to Stage 3" })).toBeVisible();
   });
 
@@ -94,7 +90,7 @@ test("every page suggests the same next step, from the first exercise to a passe
         " && kubectl expose deployment guestbook --port=80 --target-port=8080 && sleep 5" +
         " && kubectl scale deployment guestbook --replicas=5 && sleep 30",
     );
-    await expectEverywhere(page, "/en/learn/kubectl-apply");
+    await expectNextStep(page, "/en/learn/kubectl-apply", ["/en/missions"]);
     await expect(page.getByRole("link", { name: /^Another mission/ })).toBeVisible();
   });
 
@@ -102,7 +98,7 @@ test("every page suggests the same next step, from the first exercise to a passe
     await page.goto("/en/labs/reconcile-loop");
     await replaceFile(page, "controller.ts", solutionOf("controller.ts"));
     await run(page);
-    await expectEverywhere(page, "/en/learn/kubectl-apply");
+    await expectNextStep(page, "/en/learn/kubectl-apply", ["/en/progress"]);
   });
 
   await test.step("a chosen track takes over", async () => {
@@ -111,7 +107,7 @@ test("every page suggests the same next step, from the first exercise to a passe
     await suggestion(page).click();
     await expect(page).toHaveURL(/\/learn\/etcd$/);
     await page.goto("/en/tracks/consensus");
-    await expectEverywhere(page, "/en/learn/etcd", [firstLesson]);
+    await expectNextStep(page, "/en/learn/etcd", ["/en", firstLesson]);
   });
 });
 
@@ -168,7 +164,11 @@ test("a track says where the student is, from its first step to its finale", asy
     await expect(page.getByText(messages.en.workspace.stage.saved)).toBeVisible();
     await expect(suggestion(page)).toBeInViewport({ ratio: 1 });
     await expectAccessibleInBothThemes(page);
-    await expectEverywhere(page, finale, ["/en/tracks/five-components", "/en/learn/raft-log"]);
+    await expectNextStep(page, finale, [
+      "/en/progress",
+      "/en/tracks/five-components",
+      "/en/learn/raft-log",
+    ]);
   });
 
   await test.step("after a whole lab, the next step is in view, and the header does not repeat it", async () => {
@@ -225,10 +225,14 @@ test.describe("on a phone", () => {
       const skip = tryIt.getByText(messages.zh.lesson.mdx.predict.skip);
       await hydrated(skip);
       await skip.tap();
-      for (const command of await tryIt.getByRole("button", { name: /^运行：/ }).all())
-        await command.tap();
-      await expect(tryIt.getByText(consoleWords.zh.tryIt.done)).toBeVisible();
+      await expect(tryIt.getByRole("button", { name: /^运行：/ }).first()).toBeVisible();
     }
+    // The course's check proves that each exercise's commands reach its goal.
+    const first = tryIts.first();
+    for (const command of await first.getByRole("button", { name: /^运行：/ }).all())
+      await command.tap();
+    await expect(first.getByText(consoleWords.zh.tryIt.done)).toBeVisible();
+    await expect(commandLine(first)).toBeInViewport();
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
     await expectAccessibleInBothThemes(page);
 

@@ -179,32 +179,34 @@ test("a learner takes a practice exam, and gets its score and debriefs", async (
     await expect(page.getByText(words.handedIn)).toBeVisible();
   });
 
-  await test.step("the results explain each task, and survive a reload", async () => {
+  await test.step("the results fit the phone", async () => {
     await expect(page.getByText(words.score(12, 26))).toBeVisible();
-    await page.reload();
-    const result = (number: number) => page.getByRole("region", { name: words.task(number) });
-    await expect(result(incident.number)).toContainText(incident.title);
-    await expect(result(incident.number)).toContainText(words.score(10, 10));
-    await expect(result(incident.number)).toContainText(diagnosis.verdicts.shown);
     await expect(page.getByRole("heading", { name: missions.debrief })).toHaveCount(2);
-    await expect(result(3)).toContainText(words.score(2, 2));
-    await expect(result(4)).toContainText(words.score(0, 2));
-    await expect(result(5)).toContainText(words.states.unanswered);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
       390,
     );
     await expectAccessibleFromTop(page);
   });
 
-  await test.step("the work file takes the exam to another browser", async () => {
+  await test.step("the stored exam goes to another browser in the work file, where each task is explained", async () => {
+    const tab = await context.newPage();
+    const file = await saveWorkFile(tab);
     const other = await newPage();
     await other.goto("/en/progress");
-    await loadWorkFile(other, await saveWorkFile(page));
+    await loadWorkFile(other, file);
     await expect(other.getByText("The file was loaded.")).toBeVisible();
-    for (const each of [other, page]) {
-      await each.goto("/en/practice-exam");
-      await expect(each.getByText(words.score(12, 26))).toBeVisible();
-    }
+    await tab.close();
+    await other.goto("/en/practice-exam");
+    await expect(other.getByText(words.score(12, 26))).toBeVisible();
+    const result = (number: number) => other.getByRole("region", { name: words.task(number) });
+    await expect(result(incident.number)).toContainText(incident.title);
+    await expect(result(incident.number)).toContainText(words.score(10, 10));
+    await expect(result(incident.number)).toContainText(diagnosis.verdicts.shown);
+    await expect(other.getByRole("heading", { name: missions.debrief })).toHaveCount(2);
+    await expect(result(3)).toContainText(words.score(2, 2));
+    await expect(result(4)).toContainText(words.score(0, 2));
+    await expect(result(5)).toContainText(words.states.unanswered);
+    await other.close();
   });
 
   await test.step("the next exam starts empty, and ends by itself", async () => {

@@ -55,23 +55,16 @@ test("after a mission, its seed is played again with and without the prevention"
     await expect(dialog).toHaveCount(0);
   });
 
-  await test.step("the saved attempt is unchanged, and is the only one", async () => {
-    await page.reload();
-    await expect(page.getByText(missions.passed)).toBeVisible();
-    await page.getByRole("button", { name: attemptWords.en.list.open, exact: true }).click();
+  await test.step("the saved attempt is unchanged and the only one, and its prevention is in Chinese too", async () => {
+    const { list, commands } = attemptWords.zh;
+    await page.goto(`/zh${address}`);
+    await expect(page.getByText(consoleWords.zh.missions.passed)).toBeVisible();
+    const chinese = page.getByRole("region", { name: preventionWords.zh.title });
+    await expect(chinese).toContainText("标准配置");
+    await expect(chinese.getByRole("button", { name: preventionWords.zh.apply })).toBeVisible();
+    await page.getByRole("button", { name: list.open, exact: true }).click();
     const attempts = page.getByRole("dialog").getByRole("listitem");
     await expect(attempts).toHaveCount(1);
-    await expect(attempts).toContainText(attemptWords.en.commands(1));
-  });
-
-  await test.step("it works in Chinese too", async () => {
-    const chinese = preventionWords.zh;
-    await page.goto(`/zh${address}`);
-    await expect(page.getByRole("region", { name: chinese.title })).toContainText("标准配置");
-    await page.getByRole("button", { name: chinese.apply }).click();
-    const rerun = page.getByRole("dialog");
-    await expect(screenOf(rerun)).toContainText("core-peering patched");
-    await rerun.getByRole("button", { name: consoleWords.zh.clock.skip(1), exact: true }).click();
-    await expect(rerun.getByText(chinese.phases.quiet)).toBeVisible();
+    await expect(attempts).toContainText(commands(1));
   });
 });

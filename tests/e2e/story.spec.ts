@@ -4,7 +4,7 @@ import { expect, type Page } from "@playwright/test";
 import { loadSqlite, SqliteConnection } from "@/lib/db/sqlite-connection";
 import { messages } from "@/lib/i18n/messages";
 import { newCredentials, post } from "./helpers/api";
-import { button, press } from "./helpers/controls";
+import { press } from "./helpers/controls";
 import { test } from "./helpers/fixtures";
 import { hydrated } from "./helpers/hydrated";
 import { referenceOf, writeFiles } from "./helpers/lab";
@@ -25,6 +25,7 @@ test("from the first page to a verified pass that survives a restart", async ({
   await test.step("the first visit follows the browser's language and leads to the lesson", async () => {
     await page.goto("/");
     await expect(page).toHaveURL(`${server.url}/en`);
+    await usePlainEditor(page);
     await page.getByRole("banner").getByRole("link", { name: words.site.course }).click();
     await page.locator('a[href="/en/learn/workqueue"]:visible').first().click();
     await expect(page).toHaveURL(`${server.url}/en/learn/workqueue`);
@@ -33,8 +34,7 @@ test("from the first page to a verified pass that survives a restart", async ({
   await test.step("a guest writes the lab and sees every behaviour hold", async () => {
     await page.locator('a[href="/en/labs/workqueue"]:visible').first().click();
     await expect(page).toHaveURL(`${server.url}/en/labs/workqueue`);
-    await button(page, run.run).waitFor();
-    await usePlainEditor(page);
+    await page.getByRole("textbox", { name: "queue.ts" }).waitFor();
     await press(page, run.run);
     await expect(page.getByText(progress(0)).first()).toBeVisible();
     await writeFiles(page, referenceOf("workqueue"));
@@ -97,8 +97,6 @@ async function usePlainEditor(page: Page): Promise<void> {
   const plain = page.getByLabel(words.account.settings.editors.plain);
   await hydrated(plain);
   await plain.check();
-  await page.goto("/en/labs/workqueue");
-  await page.getByRole("textbox").first().waitFor();
 }
 
 function progress(passed: number): RegExp {

@@ -40,18 +40,6 @@ test("a lesson's cluster loads on the first click, runs its commands in order, a
   await expect(tryIt.getByRole("button")).toHaveCount(0);
 });
 
-test("a lesson's cluster works on a phone", async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto("/zh/learn/capstone");
-  const tryIt = page.getByRole("region", { name: `${messages.zh.tryIt.label}: ` });
-  const runs = tryIt.getByRole("button", { name: /^运行：/ });
-  await hydrated(runs.first());
-  for (const run of await runs.all()) await run.click();
-  await expect(tryIt.getByText(consoleWords.zh.tryIt.done)).toBeVisible();
-  await expect(commandLine(tryIt)).toBeInViewport();
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-});
-
 test("in a window too short for the text and the terminal, Run shows the terminal", async ({
   page,
 }) => {

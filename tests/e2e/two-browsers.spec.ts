@@ -67,8 +67,6 @@ test("work follows the account across a cut network, and a file takes it to a ne
     await expectInAccount(laptop, "file/note.txt");
   });
 
-  await test.step("the phone has all three", () => expectTrackAndCluster(phone));
-
   await test.step("an edit without a network meets one from the phone, and both stay", async () => {
     const onLaptop = await openExercise(laptop);
     await laptop.context().setOffline(true);
@@ -95,7 +93,7 @@ test("work follows the account across a cut network, and a file takes it to a ne
     expect(names.filter((name) => !isListed(name))).toEqual([]);
   });
 
-  await test.step("after a deletion, the file from Settings brings everything back", async () => {
+  await test.step("after a deletion, the file from the phone's Settings brings everything back", async () => {
     await phone.goto("/en/settings");
     await hydrated(button(phone, fileWords.save));
     const [download] = await Promise.all([

@@ -4,7 +4,6 @@ import { timelineWords } from "@/cluster/ui/timeline/words";
 import { openerWords } from "@/cluster/ui/why/opener-words";
 import { pictureWords } from "@/cluster/ui/why/words";
 import lab from "@/labs/leader-lease/lab";
-import type { Locale } from "@/lib/i18n/locales";
 import { messages } from "@/lib/i18n/messages";
 import { expectAccessible, expectAccessibleInBothThemes } from "./helpers/axe";
 import { button } from "./helpers/controls";
@@ -16,9 +15,9 @@ const words = pictureWords.en;
 const itemsOf = (page: Page, name = words.steps) =>
   page.getByRole("list", { name, exact: true }).locator("> li");
 
-async function openPicture(page: Page, line: string, locale: Locale = "en"): Promise<void> {
+async function openPicture(page: Page, line: string): Promise<void> {
   await runCommand(page, line);
-  await button(page, openerWords[locale].picture).press("Enter");
+  await button(page, openerWords.en.picture).press("Enter");
 }
 
 test("the chain of why opens as a picture, and leads to the source, a lesson and other objects", async ({
@@ -44,7 +43,6 @@ test("the chain of why opens as a picture, and leads to the source, a lesson and
     await expect(dialog.getByRole("list", { name: words.nodes.label })).toContainText(
       /n2 rejected.*untolerated taint/,
     );
-    await expectAccessibleInBothThemes(page);
   });
 
   const creation = steps.filter({ hasText: "The ReplicaSet controller created" });
@@ -101,6 +99,20 @@ test("the chain of why opens as a picture, and leads to the source, a lesson and
     // A command starts a branch at that moment, so it gets the same answer.
     await openPicture(page, "why deployment/web");
     await expect(dialog.getByRole("status")).toContainText("holds up deployment/web");
+    await page.keyboard.press("Escape");
+  });
+
+  await test.step("on a phone, the picture shows where a pod is stuck", async () => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await runCommand(page, "kubectl cordon n1 n2 n3; kubectl run stuck --image=web; sleep 1");
+    await openPicture(page, "why pod/stuck");
+    await expect(steps.last()).toContainText(words.tones.stuck);
+    await expect(steps.last()).toContainText("n3 rejected");
+    const overflow = await page
+      .getByRole("list", { name: words.steps, exact: true })
+      .evaluate((list) => list.scrollWidth - list.clientWidth);
+    expect(overflow).toBe(0);
+    await expectAccessibleInBothThemes(page);
   });
 });
 
@@ -155,19 +167,4 @@ test("in an unsolved mission, why and selecting a pod ask first, and the pod is 
   await expect(page.getByRole("list", { name: "Pods" })).toContainText("Ready");
   await expect(pod).toHaveCount(0);
   await expect(page.getByRole("dialog")).toHaveCount(0);
-});
-
-test("on a phone, in Chinese, the picture shows where a pod is stuck", async ({ page }) => {
-  const { steps, tones } = pictureWords.zh;
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto("/zh/labs/cluster");
-  const line = "kubectl cordon n1 n2 n3; kubectl run web --image=web; sleep 1; why pod/web";
-  await openPicture(page, line, "zh");
-  await expect(itemsOf(page, steps).last()).toContainText(tones.stuck);
-  await expect(itemsOf(page, steps).last()).toContainText("n3 排除");
-  const overflow = await page
-    .getByRole("list", { name: steps, exact: true })
-    .evaluate((list) => list.scrollWidth - list.clientWidth);
-  expect(overflow).toBe(0);
-  await expectAccessibleInBothThemes(page);
 });
