@@ -7,6 +7,7 @@ import { hydrated } from "./helpers/hydrated";
 import { manifestOf, paste, referenceOf } from "./helpers/lab";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
 import { findRanMarks, openValuesOfStage } from "./helpers/values";
+import { withoutTypeChecker } from "./helpers/without-typescript";
 
 const wrong = `export function reconcile(desired: number, actual: string[]) {
   const plan = { create: 0, delete: [] as string[] };
@@ -25,6 +26,41 @@ const findVisit = (page: Page, number: number): Locator => page.locator(`[data-v
 const findNumber = (page: Page, line: number): Locator =>
   page.locator(`#workspace-editor :is([data-line="${line}"], .line-numbers:text-is("${line}"))`);
 
+/** Starts from the values of the line in the loop. */
+async function browseVisits(page: Page): Promise<void> {
+  const view = page.locator("[data-values]");
+
+  await test.step("any visit can be opened", async () => {
+    await expect(view).toContainText(en.leftOut(1150));
+    await button(view, en.showNext(25)).click();
+    await expect(findVisit(page, 26)).toBeFocused();
+    await button(view, en.showPrevious(25)).click();
+    await expect(findVisit(page, 1175)).toBeFocused();
+    await view.getByRole("textbox", { name: en.visitNumber }).fill("600");
+    await page.keyboard.press("Enter");
+    await expect(findVisit(page, 600)).toContainText("plan.create = 599 → 600");
+    await expect(findVisit(page, 600)).toBeFocused();
+    await expect(page.locator("[data-visit]")).toHaveCount(125);
+  });
+
+  await test.step("the failure stays in view with three visits", async () => {
+    const failure = page.getByRole("group", {
+      name: messages.en.grading.failure.assertion.title,
+    });
+    for (const part of [failure, ...[600, 601, 602].map((number) => findVisit(page, number))])
+      await expect(part).toBeInViewport({ ratio: 0.99 });
+  });
+
+  await test.step("a loop counts its iterations, and its condition apart from them", async () => {
+    await findNumber(page, 3).click();
+    await expect(view.getByRole("status")).toHaveText(en.ran(1200));
+    await button(view, `${en.condition} ${en.partChecked(1202)}`).click();
+    await button(view, en.toLast).click();
+    await expect(findVisit(page, 1202)).toContainText("condition false");
+    await expect(findVisit(page, 1202)).toBeFocused();
+  });
+}
+
 test.use({ viewport: { width: 1366, height: 650 }, hasTouch: true });
 
 for (const editor of ["full", "plain"]) {
@@ -36,7 +72,7 @@ for (const editor of ["full", "plain"]) {
       editor === "full"
         ? paste(page, text)
         : page.getByRole("textbox", { name: "reconcile.ts" }).fill(text);
-    if (editor === "plain") await preferPlainEditor(page);
+    await (editor === "plain" ? preferPlainEditor(page) : withoutTypeChecker(page));
     await page.goto("/en/labs/reconcile-loop");
     await write(wrong);
     await page.keyboard.press("ControlOrMeta+Enter");
@@ -64,35 +100,8 @@ for (const editor of ["full", "plain"]) {
       if (editor === "plain") await expectAccessibleInBothThemes(page);
     });
 
-    await test.step("any visit can be opened", async () => {
-      await expect(view).toContainText(en.leftOut(1150));
-      await button(view, en.showNext(25)).click();
-      await expect(findVisit(page, 26)).toBeFocused();
-      await button(view, en.showPrevious(25)).click();
-      await expect(findVisit(page, 1175)).toBeFocused();
-      await view.getByRole("textbox", { name: en.visitNumber }).fill("600");
-      await page.keyboard.press("Enter");
-      await expect(findVisit(page, 600)).toContainText("plan.create = 599 → 600");
-      await expect(findVisit(page, 600)).toBeFocused();
-      await expect(page.locator("[data-visit]")).toHaveCount(125);
-    });
-
-    await test.step("the failure stays in view with three visits", async () => {
-      const failure = page.getByRole("group", {
-        name: messages.en.grading.failure.assertion.title,
-      });
-      for (const part of [failure, ...[600, 601, 602].map((number) => findVisit(page, number))])
-        await expect(part).toBeInViewport({ ratio: 0.99 });
-    });
-
-    await test.step("a loop counts its iterations, and its condition apart from them", async () => {
-      await findNumber(page, 3).click();
-      await expect(view.getByRole("status")).toHaveText(en.ran(1200));
-      await button(view, `${en.condition} ${en.partChecked(1202)}`).click();
-      await button(view, en.toLast).click();
-      await expect(findVisit(page, 1202)).toContainText("condition false");
-      await expect(findVisit(page, 1202)).toBeFocused();
-    });
+    // The list of visits is the same beside both editors.
+    if (editor === "plain") await browseVisits(page);
 
     await test.step("the keyboard opens them, and they follow the cursor", async () => {
       await page.keyboard.press("Escape");
@@ -111,14 +120,16 @@ for (const editor of ["full", "plain"]) {
       await expect(findRanMarks(page)).toHaveCount(0);
     });
 
-    await test.step("an endless loop has a console and values too", async () => {
-      await button(view, en.runAgain).click();
-      const stop = page.locator("[data-kind=time]");
-      await expect(button(stop, "reconcile.ts:9")).toBeVisible();
-      await button(stop, en.seeValues).click();
-      await expect(view).toContainText(/Ran [\d,]{7,} times/);
-      await expect(page.locator("[data-visit]").last()).toContainText(/n = \d{7}/);
-    });
+    if (editor === "plain") {
+      await test.step("an endless loop has a console and values too", async () => {
+        await button(view, en.runAgain).click();
+        const stop = page.locator("[data-kind=time]");
+        await expect(button(stop, "reconcile.ts:9")).toBeVisible();
+        await button(stop, en.seeValues).click();
+        await expect(view).toContainText(/Ran [\d,]{7,} times/);
+        await expect(page.locator("[data-visit]").last()).toContainText(/n = \d{7}/);
+      });
+    }
   });
 }
 

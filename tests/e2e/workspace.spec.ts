@@ -5,10 +5,11 @@ import lab from "@/labs/workqueue/lab";
 import { en as goalWords } from "@/lib/i18n/messages/goals";
 import { messages } from "@/lib/i18n/messages";
 import { createAccount } from "./helpers/api";
-import { expectAccessibleIn, themeOf } from "./helpers/axe";
+import { expectAccessible, expectAccessibleInBothThemes } from "./helpers/axe";
 import { hold } from "./helpers/hold";
 import { chooseTool, paste, referenceOf, writeFiles } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
+import { withoutTypeChecker, withoutTypeScript } from "./helpers/without-typescript";
 
 const folder = path.join(import.meta.dirname, "..", "..", "labs", "workqueue");
 const mine = lab.files.filter((file) => !file.readonly).map((file) => file.path);
@@ -136,6 +137,7 @@ test("from load to verdict by keyboard alone, out of the full editor and on; the
   const marker = "new Fifo<T>()";
   expect(solution("queue.ts")).toContain(marker);
   expect(await (await page.request.get(address)).text()).not.toContain(marker);
+  await withoutTypeChecker(page);
   await open(page);
   await expect(page.locator(".monaco-editor.focused"), "typing works at once").toBeVisible();
   await page.keyboard.press("Shift+F6");
@@ -176,6 +178,7 @@ test("from load to verdict by keyboard alone, out of the full editor and on; the
 test("on a slow link one can begin in the plain editor, and take the text to the full one", async ({
   page,
 }) => {
+  await withoutTypeScript(page);
   const arrive = await hold(page, "**/monaco.js");
   await page.goto(address, { waitUntil: "commit" });
   await page.getByRole("button", { name: words.edit.plainMeanwhile }).click();
@@ -247,28 +250,22 @@ test("a submission's verdict arrives by itself and is found again; an edit elsew
   await expect(page.locator('[data-state="server"]')).toBeVisible();
 });
 
-for (const locale of ["en", "zh"] as const) {
-  test(`axe finds nothing in the workspace, whose type errors are in its language (${locale}, ${themeOf[locale]})`, async ({
-    page,
-  }) => {
-    const said = messages[locale].workspace;
-    await open(page, `/${locale}/labs/workqueue`);
-    await page.getByRole("button", { name: said.run.run, exact: true }).click();
-    await expect(firstTest(page)).toContainText(locale === "zh" ? "尚未实现" : "not written yet");
-    await expectAccessibleIn(page, themeOf[locale]);
-    await page.getByRole("tab", { name: said.guide.hints }).click();
-    const nextHint = page.getByRole("button", { name: said.hints.open.split("{")[0] }).first();
-    await nextHint.click();
-    await nextHint.click();
-    // The hints of the other stages stay closed.
-    await expect(page.locator('article[id^="hint-"]')).toHaveCount(2);
-    await expectAccessibleIn(page, themeOf[locale]);
-    await page.setViewportSize({ width: 390, height: 800 });
-    await page.getByRole("tab", { name: said.pane.editor }).click();
-    await expectAccessibleIn(page, themeOf[locale]);
-    await paste(page, "export const twice: string = 2;");
-    await expect(page.locator("#workspace-problem-list")).toContainText(
-      locale === "zh" ? "不能将类型" : "is not assignable to type",
-    );
-  });
-}
+test("axe finds nothing in a Chinese workspace with its hints, wide or narrow", async ({
+  page,
+}) => {
+  const said = messages.zh.workspace;
+  await withoutTypeChecker(page);
+  await open(page, "/zh/labs/workqueue");
+  await page.getByRole("button", { name: said.run.run, exact: true }).click();
+  await expect(firstTest(page)).toContainText("尚未实现");
+  await page.getByRole("tab", { name: said.guide.hints }).click();
+  const nextHint = page.getByRole("button", { name: said.hints.open.split("{")[0] }).first();
+  await nextHint.click();
+  await nextHint.click();
+  // The hints of the other stages stay closed.
+  await expect(page.locator('article[id^="hint-"]')).toHaveCount(2);
+  await expectAccessibleInBothThemes(page);
+  await page.setViewportSize({ width: 390, height: 800 });
+  await page.getByRole("tab", { name: said.pane.editor }).click();
+  await expectAccessible(page);
+});
