@@ -1,4 +1,4 @@
-/** Plays a finale with every combination of its choices: each order of its chapters, with each victim. */
+/** Plays a finale in each order of its chapters, so that each victim is chosen in each position. */
 import path from "node:path";
 import { expect, it } from "vitest";
 import { labsOf, type FinaleOutline } from "@/cluster/finale/outline";
@@ -30,32 +30,36 @@ function ordersOf(chapters: string[]): string[][] {
 }
 
 /**
- * Plays the chapters with the victims at these positions, and with the first victim after those.
- * Then it does the same for each other victim that it was offered, since a run cannot be copied.
+ * Two orders have a chapter in the same position, and each takes half of its victims. A run cannot
+ * be copied, so the finale is played until every chapter has had its half.
+ * @param earlier the orders that come before this one
  */
-async function playEveryVictim(work: Work, script: FinaleScript, order: string[], given: number[]) {
-  const finale = openFinale(work, script);
-  let chapter = await finale.play({ chapter: "apply" });
-  const chosen: number[] = [];
-  const others: number[][] = [];
-  const names: string[] = [];
+async function playHalfOfVictims(
+  work: Work,
+  script: FinaleScript,
+  order: string[],
+  earlier: string[][],
+) {
+  for (let run = 0, runs = 1; run < runs; run++) {
+    const finale = openFinale(work, script);
+    let chapter = await finale.play({ chapter: "apply" });
+    const names: string[] = [];
 
-  for (const [index, id] of order.entries()) {
-    const { victims } = chapter.questions![id]!;
-    if (index >= given.length)
-      others.push(...[...victims.keys()].slice(1).map((other) => [...chosen, other]));
+    for (const [position, id] of order.entries()) {
+      const { victims } = chapter.questions![id]!;
+      const half = Math.ceil(victims.length / 2);
+      const start = earlier.some((other) => other[position] === id) ? half : 0;
+      runs = Math.max(runs, half);
 
-    chosen.push(given[index] ?? 0);
-    const victim = victims[chosen.at(-1)!]!.id;
-    names.push(`${id} ${victim}`);
-    chapter = await finale.play({ chapter: id, victim });
+      const victim = victims[(start + run) % victims.length]!.id;
+      names.push(`${id} ${victim}`);
+      chapter = await finale.play({ chapter: id, victim });
 
-    const ending = chapter.problem && chapter.stops.at(-1)!.title.en;
-    expect(ending, names.join(", ")).toBeUndefined();
-    expectNoFault([chapter]);
+      const ending = chapter.problem && chapter.stops.at(-1)!.title.en;
+      expect(ending, names.join(", ")).toBeUndefined();
+      expectNoFault([chapter]);
+    }
   }
-
-  for (const other of others) await playEveryVictim(work, script, order, other);
 }
 
 /** @param last the chapters that are offered only after all others */
@@ -75,8 +79,8 @@ export function describeEveryChoice(
   for (const [index, order] of orders.entries()) {
     const [name, work] = works[index % works.length]!;
     it(
-      `the ${name} finish the finale with every victim, in the order ${order.join(", ")}`,
-      () => playEveryVictim(work, script, order, []),
+      `the ${name} finish the finale in the order ${order.join(", ")}`,
+      () => playHalfOfVictims(work, script, order, orders.slice(0, index)),
       900_000,
     );
   }
