@@ -98,11 +98,24 @@ it.skipIf(kubectlSkipReason)(
     const seed = Number(process.env.WALK_SEED ?? 1);
     const templates = new Set(await fc.sample(template, { seed, numRuns: 400 }));
 
+    const joinable: string[] = [];
     [...templates].forEach((text, index) => {
       const asJson = index % 10 === 0;
-      const real = askKubectl(`${asJson ? "jsonpath-as-json" : "jsonpath"}=${text}`);
-      expect.soft(askOurs(text, asJson), text).toBe(real);
+      const ours = askOurs(text, asJson);
+      if (asJson || ours.startsWith("error: ") || /range|end/.test(text)) {
+        const real = askKubectl(`${asJson ? "jsonpath-as-json" : "jsonpath"}=${text}`);
+        expect.soft(ours, text).toBe(real);
+      } else {
+        joinable.push(text);
+      }
     });
+
+    // Without an error or a range, no template affects the next, so one command answers them all.
+    const separator = "\n---\n";
+    const answers = askKubectl(`jsonpath=${joinable.join(separator)}`).split(separator);
+    expect(joinable.map((text) => [text, askOurs(text, false)])).toEqual(
+      joinable.map((text, index) => [text, answers[index]]),
+    );
   },
   300_000,
 );

@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import type { RoundTripper } from "@reconcile/api";
+import type { LiveOptions } from "@/cluster/live/live-cluster";
 import { Session } from "@/cluster/session/session";
 import { Shell } from "@/cluster/tools/terminal/shell";
 import { drain } from "@/lib/sim/testing/drain";
@@ -14,9 +15,9 @@ import { realClients } from "./real-clients";
 const patience = 120_000;
 
 /** Our cluster, without nodes or a default StorageClass like the real one. Virtual time passes only while somebody waits for something. */
-async function boot() {
+async function boot(options: Pick<LiveOptions, "causes" | "tracesMessages"> = {}) {
   const kit = readClusterBundle();
-  const session = new Session({ kit, drain, nodes: 0, defaultStorageClass: false });
+  const session = new Session({ kit, drain, nodes: 0, defaultStorageClass: false, ...options });
   await session.tick(0);
   // The real cluster has no cloud provider. Ours would delete the nodes that a case creates, within five seconds.
   await session.play(["fault stop cloud-controller-manager"]);
@@ -70,7 +71,7 @@ export async function withPageKubectl(): Promise<Player> {
 }
 
 export async function withRealKubectl(): Promise<Player & { stop(): void }> {
-  const { kit, live, drive, waitUntil } = await boot();
+  const { kit, live, drive, waitUntil } = await boot({ causes: false, tracesMessages: false });
   const roundTrip: RoundTripper = async (request) => {
     const { body, ...response } = await drive(live.roundTrip(request));
     if (typeof body === "string") return { ...response, body };
