@@ -9,14 +9,14 @@
  * one on configuration. Those of 2.0.0 are on access control, scheduling and rollouts.
  * Never record these again.
  */
-import { describe, expect, it } from "vitest";
+import { assert, describe, expect, it } from "vitest";
 import { applyGradingRules, labOfBug, revisionName } from "@/lib/contract/mission";
 import { getExamGradingRules } from "@/lib/contract/mission-diagnosis";
 import { variantOf } from "@/lib/contract/mission-variant";
 import type { Recording } from "@/lib/contract/recording";
 import { drain } from "@/lib/sim/testing/drain";
 import { readClusterBundle } from "@/scripts/shared/cluster/built";
-import { playable } from "@/scripts/shared/missions/testing";
+import { loadMissions } from "@/scripts/shared/missions/load";
 import type { Replacements } from "@/cluster/live/linker/link";
 import { moduleId } from "@/cluster/live/linker/module-id";
 import { replay } from "@/cluster/session/recording";
@@ -33,6 +33,7 @@ import third from "./recordings/v0.3.json";
 import twelfth from "./recordings/v2.0.json";
 
 const kit = readClusterBundle();
+const missions = await loadMissions(() => true);
 
 /** A first revision of each faulty part, in which the reference's files replace the faulty ones. */
 function fixes(bugs: readonly string[]): Replacements {
@@ -59,13 +60,19 @@ describe.each([
 ])("a recording of release %s", (_version, recordings) => {
   it.each(Object.entries(recordings))("still verifies %s", async (id, json) => {
     const recording = json as Recording;
-    const { mission: practice } = await playable(id);
+    const loaded = missions.find((one) => one.id === id);
+    assert(loaded?.ok, `The mission "${id}" is missing, or has errors.`);
+    const practice = loaded.value.mission;
     const hasDiagnosis = recording.inputs.some(({ type }) => type === "diagnose");
     const mission = hasDiagnosis
       ? applyGradingRules(practice, getExamGradingRules(practice))
       : practice;
     const own = fixes(variantOf(mission, recording.seed).bugs);
-    const { attempt } = await replay({ kit, drain, mission }, recording, own);
+    const { attempt } = await replay(
+      { kit, drain, mission, tracesMessages: false },
+      recording,
+      own,
+    );
     expect(attempt?.grade.verdict).toBe("passed");
     expect(attempt?.evidence?.judge()).toBe(hasDiagnosis ? "shown" : undefined);
   });

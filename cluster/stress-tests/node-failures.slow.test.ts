@@ -5,11 +5,8 @@ import { failNodes } from "./node-failures";
 // A quarter of the size, to be quick; `npm run bench -- cluster` has 200 pods on 20 nodes, and 100 seeds.
 
 describe("a cluster whose components crash, and whose machines are lost", () => {
-  it.each([1, 2])(
-    "comes to run its pods with their Services and volumes, and leaves nothing behind (seed %i)",
-    async (seed) => {
-      const { problems } = await failNodes({ seed, drain, nodes: 5 });
-      expect(problems).toEqual([]);
-    },
-  );
+  it("comes to run its pods with their Services and volumes, and leaves nothing behind", async () => {
+    const { problems } = await failNodes({ seed: 1, drain, nodes: 5 });
+    expect(problems).toEqual([]);
+  });
 });

@@ -34,7 +34,7 @@ export const readBreakages = (file: string): Breakage[] => parse(readFileSync(fi
 /** Breaks a new cluster, and returns the answer of `why` to each of the breakage's questions. */
 export async function playBreakage(kit: ClusterBundle, breakage: Breakage): Promise<Answer[]> {
   const { run, ask, names, never = [] } = breakage;
-  const session = new Session({ kit, drain });
+  const session = new Session({ kit, drain, tracesMessages: false });
   const setup = await session.play(run);
   const answers: Answer[] = [];
   for (const question of ask) {

@@ -319,7 +319,8 @@ const demonstrations = Object.entries(showcases).flatMap(([lab, showcase]) =>
 
 type Case = (typeof demonstrations)[number];
 
-const options = { kit, drain, seed: 1, nodes: 3 };
+/** No demonstration asks `why` or reads the trace, and the run is the same without them. */
+const options = { kit, drain, seed: 1, nodes: 3, causes: false, tracesMessages: false } as const;
 
 /** A heading in capitals, and its rows. */
 const table = /^[A-Z]{3,} [A-Z ()-]*\n(?:[^$\n].*\n)+/gm;
@@ -349,7 +350,7 @@ async function compileBroken({ name, lab, file = "", fault = "" }: Case) {
 
 describe("a demonstration", () => {
   it.each(demonstrations)("of $name shows what it promises", async (demonstration) => {
-    const { lab, file, promise } = demonstration;
+    const { name, lab, file, promise } = demonstration;
     const { output, objects, unmarked, broken, decisions } = await play(demonstration);
     expect(broken).toEqual([]);
     expect(output).toMatch(promise);
@@ -360,15 +361,11 @@ describe("a demonstration", () => {
     expect(decisions).toMatch(demonstration.decisions ?? (file ? /\S/ : /^$/));
     expect(decisions).not.toMatch(/undefined|NaN|\[object|``/);
     if (lab in centralShowcases) expect(unmarked).toEqual([]);
+    if (/^ownership|admission_chain|raft\.ts/.test(name)) {
+      const withoutProbe = await new Session(options).play(demonstration.commands);
+      expect(withoutProbe, "A probe must not change the run").toBe(output);
+    }
   });
-
-  it.each(demonstrations.filter(({ name }) => /^ownership|admission_chain|raft\.ts/.test(name)))(
-    "of $name runs the same without its probe",
-    async (demonstration) => {
-      const { output } = await play(demonstration);
-      expect(await new Session(options).play(demonstration.commands)).toBe(output);
-    },
-  );
 
   it.each(demonstrations.filter(({ file }) => file))(
     "of $name has another result if only that file is broken",
