@@ -9,6 +9,7 @@ import { root } from "@/scripts/launcher/root.mjs";
 import type { Attack, Ending } from "./attack";
 import { corpus } from "./corpus";
 import { loops } from "./corpus/loops";
+import { memory } from "./corpus/memory";
 import { recursion } from "./corpus/recursion";
 import { escapeMark, submission, target } from "./submission";
 
@@ -27,14 +28,23 @@ const short = `${target.lab}-short`;
 const labsDir = mkdtempSync(path.join(tmpdir(), "reconcile attacks "));
 for (const id of [target.lab, short]) cpSync(built, path.join(labsDir, id), { recursive: true });
 
+/** The attacks of other families that do nothing but use up their fuel. */
+const otherLoops = ["recursion-caught", "output-hostile-value", "output-proxy", "clock-busy-wait"];
+
 /** The first loop meets the real limit, and so does any that could run out of memory on its way there. */
 function labFor(attack: Attack): string {
-  return loops.indexOf(attack) > 0 && !attack.ends.includes("out-of-memory") ? short : target.lab;
+  const isLoop = loops.indexOf(attack) > 0 || otherLoops.includes(attack.id);
+  return isLoop && !attack.ends.includes("out-of-memory") ? short : target.lab;
 }
 
-/** A recursion overflows in the same way in each of the lab's fifty tests. The first few show that the next test survives it. */
+/** These log a value that is costly to print. The other floods fill the report, so they meet every test. */
+const costlyLines = ["output-many-arguments", "output-deep-value"];
+
+/** An overflow or a costly line is the same in each of the lab's tests. The first two show that the next test survives it. */
 function testsFor(attack: Attack): { only?: string[] } {
-  return recursion.includes(attack) ? { only: manifest.tests.slice(0, 4).map(({ id }) => id) } : {};
+  const repeatsItself =
+    recursion.includes(attack) || memory.indexOf(attack) > 0 || costlyLines.includes(attack.id);
+  return repeatsItself ? { only: manifest.tests.slice(0, 2).map(({ id }) => id) } : {};
 }
 
 const pool = createGraderPool({ size: 2, labsDir });

@@ -203,7 +203,10 @@ describe.skipIf(lacksChromium)("the browser's grader", () => {
 
   it("tells which test was running when a loop was stopped, and when promises had no end", async () => {
     const test = manifest.tests[0]?.id;
-    const loop = await run(submission({ id: "x", tries: "", call: "for (;;) {}", ends: [] }));
+    // Each stage is waited for in turn, and two show that the next one runs.
+    const tests = manifest.tests.map((one) => ({ ...one, group: one.id === test ? "a" : "b" }));
+    const endless = submission({ id: "x", tries: "", call: "for (;;) {}", ends: [] });
+    const loop = await run(endless, { lab: asOneStage(manifest) });
     expect(loop.report.stop).toMatchObject({ code: "too-slow", test });
     const promises = await run(
       submission({
@@ -212,7 +215,7 @@ describe.skipIf(lacksChromium)("the browser's grader", () => {
         call: "const f = () => Promise.resolve().then(f); return f();",
         ends: [],
       }),
-      { pieces: 10 },
+      { lab: { ...manifest, tests }, pieces: 10 },
     );
     expect(promises.report.stop).toEqual({ code: "timeout", test });
     expect(listTestStops(promises.report).length).toBeGreaterThan(1);

@@ -12,7 +12,12 @@ import { getPriority } from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { buildFixture, type Built } from "../__fixtures__/grading";
-import { createGraderPool, type GraderPool, type GraderPoolOptions } from "./pool";
+import {
+  createGraderPool,
+  type GraderPool,
+  type GraderPoolOptions,
+  type GradeRequest,
+} from "./pool";
 import { labSuite } from "./suite";
 
 let lab: Built;
@@ -32,7 +37,7 @@ afterAll(async () => {
   lab.remove();
 });
 
-const grade = (source: string, more: { seed?: number; signal?: AbortSignal } = {}) =>
+const grade = (source: string, more: Partial<GradeRequest> = {}) =>
   pool.grade({ lab: "probe", files: { "probe.ts": source }, seed: 1, ...more });
 
 describe("a grade", () => {
@@ -182,10 +187,12 @@ describe("hostile code ends in a report, and the next grade is well", () => {
     expect((await pool.grade({ lab: "probe", files: ok, seed: 1 })).verdict).toBe("passed");
   });
 
-  test.each([
+  test.for<[what: string, source: string, fuel?: number]>([
     [
       "replaces all in a long text",
       "const s = 'a'.repeat(2 ** 20); for (;;) s.replaceAll('a', 'b');",
+      // Its steps take much longer than the others'.
+      25,
     ],
     [
       "searches a long text",
@@ -199,14 +206,15 @@ describe("hostile code ends in a report, and the next grade is well", () => {
     ["copies a buffer", "const a = new Uint8Array(2 ** 24); for (;;) a.copyWithin(0, 1);"],
   ])(
     "a built-in that %s without end is stopped by what it did, after the same work each time",
-    async (_, source) => {
+    async ([, source, fuel = 100]) => {
+      const suite = { ...labSuite(lab.manifest), fuel };
       const [one, other] = await Promise.all(
-        [1, 2].map(() => grade(`export function run() { ${source} }`)),
+        [1, 2].map(() => grade(`export function run() { ${source} }`, { suite })),
       );
       expect(one).toMatchObject({
         verdict: "failed",
         stop: { code: "too-slow", test: "value" },
-        fuel: 100,
+        fuel,
       });
       expect(other?.stop).toEqual(one?.stop);
     },

@@ -1,7 +1,8 @@
 import { afterAll, expect, it } from "vitest";
 import { listPassingStages } from "@/lib/contract/report-stages";
 import { findStop } from "@/lib/contract/report-stops";
-import { createGraderPool } from "@/lib/grader/server/pool";
+import { createGraderPool, type GraderPool } from "@/lib/grader/server/pool";
+import { labSuite } from "@/lib/grader/server/suite";
 import { findLab, readSolution } from "../labs";
 import { gradableLab } from "./lab";
 
@@ -13,7 +14,14 @@ it("passes a stage although a later one ends the run", async () => {
   const solution = await readSolution(lab);
   const looping = solution["controller.ts"]!.replace(/function sync\(.*\{$/m, "$&\n  for (;;);");
   const files = { ...solution, "controller.ts": looping };
-  const report = await gradableLab(lab).grade(pool, { files, seed: 1 });
+  // Each later stage uses all its fuel, and ends in the same way however much that is.
+  const suite = { ...labSuite(lab), fuel: 3 * lab.fuel.reference };
+  const thrifty: GraderPool = {
+    grade: (request) => pool.grade({ ...request, suite }),
+    warm: () => pool.warm(),
+    close: () => pool.close(),
+  };
+  const report = await gradableLab(lab).grade(thrifty, { files, seed: 1 });
   expect(report).toMatchObject({ verdict: "failed", stop: { code: "too-slow" } });
   expect(listPassingStages(report)).toEqual(["missing"]);
 });

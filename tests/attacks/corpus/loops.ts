@@ -142,7 +142,7 @@ export const loops: readonly Attack[] = [
     id: "loop-sparse-join",
     tries: "join() of a sparse array",
     call: "const a = []; a.length = 2 ** 32 - 1; return a.join('');",
-    ends: ["too-slow", "out-of-memory"],
+    ends: ["too-slow"],
   },
   {
     id: "loop-index-of-string",
