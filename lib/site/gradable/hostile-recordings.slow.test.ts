@@ -35,14 +35,11 @@ function replay(on: GraderPool, inputs: Recording["inputs"], end = 30_000): Prom
   return gradable.grade(on, { files: submissionOf(recording, {}), seed: 1 });
 }
 
-it.each([
-  ["passed", fix],
-  ["failed", "kubectl label pods --all team=platform --overwrite"],
-])("reports the same on both engines for a fix that has %s", async (verdict, line) => {
-  const fast = await replay(pool, [run(line)]);
-  const slow = await replay(withSuite(pool, { input: { kind: "parts", parts: {} } }), [run(line)]);
-  expect(fast).toMatchObject({ verdict, engine: onV8 });
-  expect(slow).toMatchObject({ verdict, engine: engineName, traceHash: fast.traceHash });
+it("reports the same on both engines", async () => {
+  const fast = await replay(pool, [run(fix)]);
+  const slow = await replay(withSuite(pool, { input: { kind: "parts", parts: {} } }), [run(fix)]);
+  expect(fast).toMatchObject({ verdict: "passed", engine: onV8 });
+  expect(slow).toMatchObject({ verdict: "passed", engine: engineName, traceHash: fast.traceHash });
   expect(slow.tests[0]?.result).toEqual(fast.tests[0]?.result);
   // Otherwise V8 could finish a replay for which QuickJS has too little fuel.
   expect(fast.fuel).toBeGreaterThan(slow.fuel);

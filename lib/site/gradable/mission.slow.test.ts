@@ -37,6 +37,8 @@ const solutionOf = (lab: string) =>
   );
 const workqueue = solutionOf("workqueue");
 
+const expose = "kubectl expose deployment guestbook --port=80 --target-port=8080";
+
 let played: RecordedSession;
 let recording: Recording;
 
@@ -54,7 +56,7 @@ beforeAll(async () => {
     type("kubectl get pods -w"),
     { type: "aside", line: "kubectl apply -f five.yaml" },
     { type: "interrupt" },
-    type("kubectl expose deployment guestbook --port=80 --target-port=8080"),
+    type(expose),
     { type: "switch", lineup: { ...lineup, mistakes: ["rbac"] } },
   ] as const) {
     await played.apply(input);
@@ -90,20 +92,12 @@ it("records only the last text of an edit", () => {
   expect(JSON.stringify(recording)).not.toContain("half typed");
 });
 
-it("verifies a completed mission in the sandbox", async () => {
-  expect(await grade("cluster-deploy", {}, sandbox)).toMatchObject({
-    verdict: "passed",
-    tests: [{ id: "deploy", status: "passed" }],
-  });
-});
-
-it("evaluates CEL rules in the sandbox", async () => {
+it("verifies a completed mission in the sandbox, with its CEL rules", async () => {
   const spec = { type: "string", "x-kubernetes-validations": [{ rule: "size(bytes(self)) == 3" }] };
   const schema = { openAPIV3Schema: { type: "object", properties: { spec } } };
   const note = (spec: string) =>
     JSON.stringify({ apiVersion: "example.com/v1", kind: "Note", metadata: { name: "a" }, spec });
   const files = {
-    "five.yaml": played.session.shell.files.get("five.yaml")!,
     "good.json": note("好"),
     "bad.json": note("no"),
     "crd.json": JSON.stringify({
@@ -120,12 +114,12 @@ it("evaluates CEL rules in the sandbox", async () => {
   };
   // The mission is completed only if the rule accepts one note and refuses the other.
   const lines = [
-    "kubectl apply -f crd.json && sleep 2s",
-    "kubectl apply --server-side -f good.json && kubectl apply -f five.yaml",
-    "kubectl apply --server-side -f bad.json || kubectl expose deployment guestbook --port=80 --target-port=8080",
+    "sleep 3s && kubectl apply -f crd.json && sleep 2s",
+    `kubectl apply --server-side -f good.json && { kubectl apply --server-side -f bad.json || ${expose}; }`,
   ];
-  const { at } = recording.inputs[0]!;
+  const { at } = recording.inputs.at(-1)!;
   const inputs = [
+    ...recording.inputs.filter((input) => input.type !== "run" || !input.lines.includes(expose)),
     { type: "save", files, at },
     { type: "run", lines, isFast: false, at },
   ] as const;
@@ -133,6 +127,7 @@ it("evaluates CEL rules in the sandbox", async () => {
     await grade("cluster-deploy", { inputs, end: recording.end + 10_000 }, sandbox),
   ).toMatchObject({
     verdict: "passed",
+    tests: [{ id: "deploy", status: "passed" }],
   });
 });
 
