@@ -10,7 +10,9 @@ import { builtInLabIds } from "@/tests/helpers/built-in-course";
 
 const read = (...parts: string[]): string => readFileSync(path.join(root, ...parts), "utf8");
 
-const mistakes = ["misspelledName", "(() => { throw new Error('misspelledName'); })()"];
+/** A test or a simulation is likeliest to swallow an ordinary error, so each class throws one. */
+const ordinaryError = "(() => { throw new Error('misspelledName'); })()";
+const referenceError = "misspelledName";
 
 test.each(builtInLabIds)(
   "%s shows a constructor's exception with its line",
@@ -22,6 +24,8 @@ test.each(builtInLabIds)(
     const solution = Object.fromEntries(
       written.map((file) => [file.path, read("labs", id, "solution", file.path)]),
     );
+    const lab = { ...manifest, skipsLanguageHints: true };
+    let classCount = 0;
     for (const { path: file, stage } of written) {
       const text = solution[file] ?? "";
       const start = Math.max(
@@ -32,13 +36,14 @@ test.each(builtInLabIds)(
       const only = isOpenProblem ? [stage] : manifest.tests.slice(start).map((one) => one.id);
       const { statements } = ts.createSourceFile(file, text, ts.ScriptTarget.Latest);
       for (const { name, members } of statements.filter(ts.isClassDeclaration)) {
+        const mistakes = classCount++ === 0 ? [ordinaryError, referenceError] : [ordinaryError];
         for (const mistake of mistakes) {
           const before = text.slice(0, members.pos);
           const files = {
             ...solution,
             [file]: `${before} #field = ${mistake};${text.slice(members.pos)}`,
           };
-          const { stop, tests } = await gradeInV8(manifest, bundle, files, {
+          const { stop, tests } = await gradeInV8(lab, bundle, files, {
             seed: 1,
             only,
             failFast: true,

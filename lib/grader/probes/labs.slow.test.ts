@@ -20,22 +20,24 @@ it.each(builtInLabIds)("looking changes no result of %s, or of a mutant", async 
   const mutant = mutants[0]!;
   const visible = manifest.tests.filter(({ hidden }) => !hidden).map((test) => test.id);
 
-  expect(await compareRuns(lab, solution, visible, 1)).toEqual(visible.map(() => "passed"));
-  expect(await compareRuns(lab, applyMutant(solution, mutant), [mutant.killedBy], 3)).toEqual([
-    "failed",
-  ]);
+  expect(await compareRuns(lab, solution, visible, 0)).toEqual(visible.map(() => "passed"));
+  // The labs take turns, so that hot, ordinary and cold sites are all watched in a failing test.
+  const rank = (builtInLabIds.indexOf(id) % 3) / 3;
+  const faulty = applyMutant(solution, mutant);
+  expect(await compareRuns(lab, faulty, [mutant.killedBy], rank)).toEqual(["failed"]);
 });
 
 /**
- * Watches some sites, from the last test's hottest one down. Each report must equal that of a run
- * without probes, with its traces, their digest and the number of loop iterations.
+ * Watches a site that the last test visits. The report must equal that of a run without probes,
+ * with its traces, their digest and the number of loop iterations.
+ * @param rank the share of the visited sites that are hotter than the watched one
  * @returns the statuses of the tests
  */
 async function compareRuns(
   lab: BundledLab,
   files: SourceFiles,
   only: readonly string[],
-  siteCount: number,
+  rank: number,
 ): Promise<string[]> {
   const plain = await inspectInV8(lab, files, { only, withoutProbes: true });
   const { sites, totals } = await inspectInV8(lab, files, { only: only.slice(-1) });
@@ -43,12 +45,10 @@ async function compareRuns(
     .map(({ id }, index) => ({ site: id, total: totals.visits[index] ?? 0 }))
     .filter(({ total }) => total > 0)
     .sort((a, b) => b.total - a.total);
-  for (let turn = 0; turn < siteCount; turn++) {
-    const watch = watches[Math.floor((turn * watches.length) / siteCount)]!;
-    const { report, iterations, observations } = await inspectInV8(lab, files, { only, watch });
-    expect(report, watch.site).toEqual(plain.report);
-    expect(iterations, watch.site).toBe(plain.iterations);
-    expect(observations.findLast((each) => each.type === "visit")?.number).toBe(watch.total);
-  }
+  const watch = watches[Math.floor(rank * watches.length)]!;
+  const { report, iterations, observations } = await inspectInV8(lab, files, { only, watch });
+  expect(report, watch.site).toEqual(plain.report);
+  expect(iterations, watch.site).toBe(plain.iterations);
+  expect(observations.findLast((each) => each.type === "visit")?.number).toBe(watch.total);
   return plain.report.tests.filter(({ id }) => only.includes(id)).map(({ status }) => status);
 }

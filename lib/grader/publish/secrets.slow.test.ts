@@ -67,20 +67,25 @@ describe.each(Object.entries(forms))("a lab with %s", (_, form) => {
   ];
   const both = `{ "examples": ${examples}, "grading": ${grading} }`;
 
-  it.each(["cases.ts", "starter/cases.ts"])(
-    "keeps %s, which only a hidden test imports",
-    async (file) => {
-      const lab = await publishFiles({
-        ...form(["", examples], imported(file, "grading")),
-        [file]: 'export { default } from "./more";',
-        [file.replace("cases", "more")]: `export default ${both};`,
-      });
+  const importedFromAll = (files: string[], member: string): Test => [
+    files.map((file, index) => `import cases${index} from "./${file}";`).join("\n"),
+    `[${files.map((_, index) => `...cases${index}.${member}`).join(", ")}]`,
+  ];
 
-      expect(served(lab)).not.toContain("987001");
-      expect(lab.manifest.files.map((each) => each.path)).toEqual(["twice.ts"]);
-      expect(await listStatuses(lab, onlyExamples)).toEqual(["passed", "failed"]);
-    },
-  );
+  it("keeps the files that only a hidden test imports, also in starter/", async () => {
+    const hidden = importedFromAll(["cases.ts", "starter/samples.ts"], "grading");
+    const lab = await publishFiles({
+      ...form(["", examples], hidden),
+      "cases.ts": 'export { default } from "./more-cases";',
+      "more-cases.ts": `export default ${both};`,
+      "starter/samples.ts": 'export { default } from "./more-samples";',
+      "starter/more-samples.ts": `export default ${both};`,
+    });
+
+    expect(served(lab)).not.toContain("987001");
+    expect(lab.manifest.files.map((each) => each.path)).toEqual(["twice.ts"]);
+    expect(await listStatuses(lab, onlyExamples)).toEqual(["passed", "failed"]);
+  });
 
   it.each([
     ["cases.ts", `export default ${both};`],
@@ -104,12 +109,13 @@ describe.each(Object.entries(forms))("a lab with %s", (_, form) => {
   });
 
   it.each([
-    ["public/cases.ts", {}],
-    ["cases.ts", { public: ["cases.ts"] }],
-    ["shared/cases.ts", { public: ["shared/"] }],
-  ])("may share %s, which is public with %j", async (file, fields) => {
-    const tests = form(imported(file, "examples"), imported(file, "grading"), fields);
-    const lab = await publishFiles({ ...tests, [file]: `export default ${both};` });
+    [["public/cases.ts"], {}],
+    [["cases.ts", "shared/cases.ts"], { public: ["cases.ts", "shared/"] }],
+  ])("may share %j, which are public with %j", async (files, fields) => {
+    const lab = await publishFiles({
+      ...form(importedFromAll(files, "examples"), importedFromAll(files, "grading"), fields),
+      ...Object.fromEntries(files.map((file) => [file, `export default ${both};`])),
+    });
 
     expect(await listStatuses(lab, onlyExamples)).toEqual(["passed", "failed"]);
   });
