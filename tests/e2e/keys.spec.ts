@@ -8,6 +8,7 @@ import { hydrated } from "./helpers/hydrated";
 import { paste } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
 import { translateLikeChrome } from "./helpers/translator";
+import { withoutTypeChecker, withoutTypeScript } from "./helpers/without-typescript";
 
 const words = messages.en.workspace;
 const editor = (page: Page) => page.getByRole("textbox", { name: /queue\.ts/ });
@@ -31,6 +32,7 @@ async function cursorAfter(page: Page, text: string): Promise<void> {
 test("what the page writes into the text area can be undone, key by key, and the cursor stays at its word", async ({
   page,
 }) => {
+  await withoutTypeScript(page);
   await openPlain(page);
   await editor(page).press("ControlOrMeta+a");
   await page.keyboard.insertText("export  const one=1;\nexport const two  = 2;\n");
@@ -79,6 +81,7 @@ test("what the page writes into the text area can be undone, key by key, and the
 test("the text area keeps a line's indentation, and its undo outlasts a change of layout", async ({
   page,
 }) => {
+  await withoutTypeScript(page);
   await openPlain(page);
   const starter = await editor(page).inputValue();
   const line = '    throw new Error("not written yet: Queue.len");';
@@ -94,27 +97,6 @@ test("the text area keeps a line's indentation, and its undo outlasts a change o
   await expect(editor(page)).toBeFocused();
   await page.keyboard.press("ControlOrMeta+z");
   await expect(editor(page)).toHaveValue(starter);
-});
-
-test("the full editor keeps its cursor and its undo when the code is formatted", async ({
-  page,
-}) => {
-  await page.goto("/en/labs/workqueue");
-  const lines = page.locator(".monaco-editor .view-lines").first();
-  await expect(lines.locator(".view-line").first()).toBeVisible();
-  await lines.click();
-  await page.keyboard.press("ControlOrMeta+a");
-  await page.keyboard.insertText("const  one=1;\nconst word  = 2;\nconst  last=3;");
-  await page.keyboard.press("ArrowUp");
-  await page.keyboard.press("Home");
-  for (let i = 0; i < "const word".length; i++) await page.keyboard.press("ArrowRight");
-  await page.keyboard.press("Shift+Alt+KeyF");
-  await expect(lines).toHaveText(/const.one.=.1;const.word.=.2;const.last.=.3;/);
-  await page.keyboard.type("s");
-  await expect(lines).toContainText(/words.=.2/);
-  await page.keyboard.press("ControlOrMeta+z");
-  await page.keyboard.press("ControlOrMeta+z");
-  await expect(lines).toHaveText(/const..one=1;const.word..=.2;const..last=3;/);
 });
 
 /** Presses a key with Ctrl, as another layout reports it. Playwright's own keyboard is a US one. */
@@ -136,26 +118,71 @@ const russian = {
   k: { key: "л", code: "KeyK", windowsVirtualKeyCode: 75 },
 };
 
-test("shortcuts work on a German and a Russian layout", async ({ page }) => {
+test("the full editor says how to leave it, and works with formatting and a German layout", async ({
+  page,
+}) => {
+  const lines = page.locator(".monaco-editor .view-lines").first();
+  await withoutTypeScript(page);
   await page.goto("/en/labs/workqueue");
-  await paste(page, "one;");
-  await pressWithCtrl(page, germanSlash, { shift: true });
-  await expect(page.locator(".view-lines")).toHaveText(/^\/\/.one;$/);
-  await page.keyboard.press("Control+/");
-  await expect(page.locator(".view-lines")).toHaveText("one;");
+  await expect(lines.locator(".view-line").first()).toBeVisible();
 
+  await test.step("it tells a screen reader how to leave it", async () => {
+    await expect(editor(page)).toHaveAccessibleName(/F6.*Ctrl\+M/);
+    await page.keyboard.press("Control+m");
+    await expect(editor(page)).toHaveAccessibleName("Code in queue.ts");
+  });
+
+  await test.step("it keeps its cursor and its undo when the code is formatted", async () => {
+    await lines.click();
+    await page.keyboard.press("ControlOrMeta+a");
+    await page.keyboard.insertText("const  one=1;\nconst word  = 2;\nconst  last=3;");
+    await page.keyboard.press("ArrowUp");
+    await page.keyboard.press("Home");
+    for (let i = 0; i < "const word".length; i++) await page.keyboard.press("ArrowRight");
+    await page.keyboard.press("Shift+Alt+KeyF");
+    await expect(lines).toHaveText(/const.one.=.1;const.word.=.2;const.last.=.3;/);
+    await page.keyboard.type("s");
+    await expect(lines).toContainText(/words.=.2/);
+    await page.keyboard.press("ControlOrMeta+z");
+    await page.keyboard.press("ControlOrMeta+z");
+    await expect(lines).toHaveText(/const..one=1;const.word..=.2;const..last=3;/);
+  });
+
+  await test.step("a comment is toggled on a German layout", async () => {
+    await paste(page, "one;");
+    await pressWithCtrl(page, germanSlash, { shift: true });
+    await expect(lines).toHaveText(/^\/\/.one;$/);
+    await page.keyboard.press("Control+/");
+    await expect(lines).toHaveText("one;");
+  });
+});
+
+test("the text area says how to leave it, and works with a Russian layout", async ({ page }) => {
+  await withoutTypeScript(page);
   await openPlain(page);
-  await editor(page).fill("two;");
-  await pressWithCtrl(page, russian.slash);
-  await expect(editor(page)).toHaveValue("// two;");
-  await pressWithCtrl(page, russian.z);
-  await expect(editor(page)).toHaveValue("two;");
-  await pressWithCtrl(page, russian.k);
-  await expect(page.getByRole("dialog", { name: messages.en.site.search })).toBeVisible();
+
+  await test.step("it tells a screen reader and a zoomed window how to leave it", async () => {
+    await expect(editor(page)).toHaveAccessibleName(/F6.*Ctrl\+M/);
+    // This is a window of 1280 by 1024 pixels at 400%.
+    await page.setViewportSize({ width: 320, height: 256 });
+    await page.getByRole("tab", { name: words.pane.editor, exact: true }).click();
+    await expect(page.getByRole("button", { name: words.edit.tabIndents })).toBeVisible();
+  });
+
+  await test.step("shortcuts work on a Russian layout", async () => {
+    await editor(page).fill("two;");
+    await pressWithCtrl(page, russian.slash);
+    await expect(editor(page)).toHaveValue("// two;");
+    await pressWithCtrl(page, russian.z);
+    await expect(editor(page)).toHaveValue("two;");
+    await pressWithCtrl(page, russian.k);
+    await expect(page.getByRole("dialog", { name: messages.en.site.search })).toBeVisible();
+  });
 });
 
 test("the cluster's source editor toggles a comment on a German layout", async ({ page }) => {
   const source = sourceWords.en;
+  await withoutTypeChecker(page);
   await page.goto("/en/missions/one-pod-does-all?seed=1");
   const tab = page.getByRole("tab", { name: consoleWords.en.tabs.source });
   await hydrated(tab);
@@ -164,22 +191,6 @@ test("the cluster's source editor toggles a comment on a German layout", async (
   await paste(page, "one;");
   await pressWithCtrl(page, germanSlash, { shift: true });
   await expect(page.locator(".view-lines")).toHaveText(/^\/\/.one;$/);
-});
-
-test("both editors tell a screen reader and a zoomed window how to leave them", async ({
-  page,
-}) => {
-  await page.goto("/en/labs/workqueue");
-  await expect(editor(page)).toHaveAccessibleName(/F6.*Ctrl\+M/);
-  await page.keyboard.press("Control+m");
-  await expect(editor(page)).toHaveAccessibleName("Code in queue.ts");
-
-  await openPlain(page);
-  await expect(editor(page)).toHaveAccessibleName(/F6.*Ctrl\+M/);
-  // This is a window of 1280 by 1024 pixels at 400%.
-  await page.setViewportSize({ width: 320, height: 256 });
-  await page.getByRole("tab", { name: words.pane.editor, exact: true }).click();
-  await expect(page.getByRole("button", { name: words.edit.tabIndents })).toBeVisible();
 });
 
 test("keys belong to the input method while it composes; Ctrl+S saves and says so", async ({

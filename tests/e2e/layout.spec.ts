@@ -9,6 +9,7 @@ import { labSources } from "@/lib/lab-folder/sources";
 import { expectAccessible, expectAccessibleInBothThemes } from "./helpers/axe";
 import { listStages, manifestOf, showTab, stageMenu } from "./helpers/lab";
 import { preferPlainEditor, replaceFile } from "./helpers/plain-editor";
+import { withoutTypeScript } from "./helpers/without-typescript";
 
 const { solution, mutants } = labSources(
   path.join(import.meta.dirname, "..", "..", "labs", "informer"),
@@ -107,6 +108,7 @@ test.describe("on a phone", () => {
 
   test("a long list of stages fits the screen, and marks the current one", async ({ page }) => {
     const { groups } = manifestOf("kubelet");
+    await withoutTypeScript(page);
     await page.goto(`/en/labs/kubelet#stage-${groups.at(-1)!.id}`);
     await expect(stageMenu(page)).toContainText(`Stage ${groups.length} of ${groups.length}`);
     const last = (await listStages(page)).last();
@@ -136,10 +138,22 @@ test("a failure, its trace and its test are beside the code, which keeps its siz
   await task.evaluate((pane) => pane.scrollTo(0, pane.scrollHeight));
   await page.keyboard.press("ControlOrMeta+Enter");
 
-  await test.step("the failure is beside 22 lines of code, and the task is one click away", async () => {
+  await test.step("the failure is beside the code", async () => {
     await expect(failure.getByRole("slider")).toBeVisible();
     await expect(said[1]!).toHaveText(/expected.*"105".*actual.*"102"/);
     await expectTogether(editor, ...said, opener);
+  });
+
+  await test.step("the buttons stay in view below a failure that is taller than its pane", async () => {
+    const pad = (bottom: string) =>
+      said[0]!.evaluate((text, value) => (text.closest("p")!.style.paddingBottom = value), bottom);
+    // Other labs have messages, values or stories that are this tall.
+    await pad("40rem");
+    await expectTogether(said[1]!, failure.getByRole("button", { name: words.dock.trace }));
+    await pad("");
+  });
+
+  await test.step("the code keeps 22 lines beside a hint, and the task is one click away", async () => {
     await failure.getByText(words.debug.hint).click();
     await expect(failure.locator("[data-mistake-hint] li")).toBeVisible();
     expect(await boxOf(editor)).toEqual(size);
@@ -172,7 +186,7 @@ test("a failure, its trace and its test are beside the code, which keeps its siz
     await expect(lanes).toBeInViewport();
     await expectTogether(dock, editor);
     expect(await boxOf(editor)).toEqual(size);
-    await expectAccessible(page);
+    await expectAccessible(dock);
   });
 
   await test.step("the keyboard maximizes, closes, resizes and collapses panes", async () => {
@@ -217,20 +231,6 @@ test("a failure, its trace and its test are beside the code, which keeps its siz
     await dock.getByRole("button", { name: words.dock.close }).click();
     await expect(results).toBeFocused();
   });
-});
-
-test("the buttons stay in view below a failure that is taller than its pane", async ({ page }) => {
-  const failure = page.locator('[data-test="reflector.events"]');
-  const trace = failure.getByRole("button", { name: words.dock.trace });
-  await preferPlainEditor(page);
-  await page.goto("/en/labs/informer");
-  for (const file of ["backoff.ts", "reflector.ts"]) await replaceFile(page, file, wrong[file]!);
-  await page.keyboard.press("ControlOrMeta+Enter");
-
-  // Other labs have messages, values or stories that are this tall.
-  const said = failure.getByText(message);
-  await said.evaluate((text) => (text.closest("p")!.style.paddingBottom = "40rem"));
-  await expectTogether(failure.locator("[data-comparison]"), trace);
 });
 
 test("pane sizes that an earlier release stored still open", async ({ page }) => {

@@ -1,9 +1,28 @@
-import { expect, test } from "@playwright/test";
+import { expect, type Page, test } from "@playwright/test";
 
 test.use({ viewport: { width: 390, height: 664 }, javaScriptEnabled: false });
 
 /** These lessons open with an exercise or a tour, which has the first screen. */
 const withOpening = /\/(why-kubernetes|kubectl-apply)$/;
+
+/** Puts a lesson in the place of the open one. That keeps the styles and fonts, which take as long to load as the text. */
+async function showLesson(page: Page, lesson: string): Promise<void> {
+  const response = await page.request.get(lesson, { headers: { connection: "close" } });
+  await expect(response).toBeOK();
+  const html = (await response.text()).replace(/<script.*?<\/script>/gs, "");
+  const isShown = await page.evaluate((source) => {
+    const next = new DOMParser().parseFromString(source, "text/html");
+    const [ours, theirs] = [document, next].map((each) =>
+      [...each.querySelectorAll("head link[rel=stylesheet]")].map((link) => link.outerHTML).join(),
+    );
+    if (ours !== theirs) return false;
+    document.body.replaceWith(next.body);
+    // The layout requests any font that no earlier lesson has used.
+    document.body.getBoundingClientRect();
+    return document.fonts.status === "loaded";
+  }, html);
+  if (!isShown) await page.goto(lesson);
+}
 
 for (const locale of ["en", "zh"]) {
   test(`on a phone, a lesson begins on the first screen, and its open text needs no sideways scrolling (${locale})`, async ({
@@ -15,8 +34,9 @@ for (const locale of ["en", "zh"]) {
       .evaluateAll((all) => all.map((link) => link.getAttribute("href") ?? ""));
     expect(new Set(links).size).toBeGreaterThan(10);
 
+    await page.goto(links[0]!);
     for (const lesson of new Set(links)) {
-      await page.goto(lesson);
+      await showLesson(page, lesson);
       const { firstLine, cutOff } = await page.locator("article").evaluate(measure);
 
       if (!withOpening.test(lesson)) expect.soft(firstLine, lesson).toBeLessThan(664 - 80);
@@ -72,7 +92,11 @@ function measure(article: Element) {
 
 /** Runs in the page. Lists the YAML lines, also in folds, that continue at or to the left of their key. */
 function listMisshapenYaml(article: Element) {
-  for (const fold of article.querySelectorAll("details")) fold.open = true;
+  const lines = [...article.querySelectorAll("pre .line")].filter((line) =>
+    /^ *(- +)*[\w./-]+:( |$)/.test(line.textContent!),
+  );
+  if (!lines.every((line) => line.checkVisibility()))
+    for (const fold of article.querySelectorAll("details")) fold.open = true;
 
   const leftOfKey = (line: Element) => {
     let offset = /^ *(?:- +)*/.exec(line.textContent!)![0].length;
@@ -89,8 +113,8 @@ function listMisshapenYaml(article: Element) {
     );
   };
 
-  return [...article.querySelectorAll("pre .line")]
-    .filter((line) => line.checkVisibility() && /^ *(- +)*[\w./-]+:( |$)/.test(line.textContent!))
+  return lines
+    .filter((line) => line.checkVisibility())
     .filter(leftOfKey)
     .map((line) => line.textContent!.trim());
 }

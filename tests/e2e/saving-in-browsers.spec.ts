@@ -28,6 +28,8 @@ class Network {
     this.server.on("request", (incoming, outgoing) => {
       if (this.isDown) return void outgoing.destroy();
       const { method, headers, url = "" } = incoming;
+      // Saving needs no TypeScript, which would take seconds to start in each page.
+      if (url.endsWith("/typescript.js")) return void outgoing.writeHead(404).end();
       this.cookie = headers.cookie ?? this.cookie;
       const { pathname, search } = new URL(url, site);
       const forwarded = request(site, { path: pathname + search, method, headers, agent: false });
@@ -145,11 +147,10 @@ async function checkSaving(
   });
 }
 
-// Only localhost is a secure context. The other specs use Chromium there.
+// Only localhost is a secure context. Other specs use Chromium and WebKit there.
 for (const [engine, host] of [
   [undefined, insecureHost],
   [Firefox, "localhost"],
-  [WebKit, "localhost"],
   [WebKit, insecureHost],
 ] as const) {
   test(`the full editor saves in ${engine?.name ?? "Chromium"} on ${host}`, async ({
