@@ -71,31 +71,6 @@ function readModels(page: Page): Promise<Record<string, string>> {
   });
 }
 
-test("extensions see the full editor as a text field, and an input method can write in it", async ({
-  page,
-}) => {
-  await page.goto("/en/labs/reconcile-loop");
-  await page.locator(".monaco-editor .view-lines").first().click();
-  // This is how Vimium and its kind decide whether a letter is theirs.
-  await expect(page.locator(".monaco-editor textarea:focus")).toBeEditable();
-
-  await page.keyboard.press("ControlOrMeta+End");
-  await page.keyboard.type("// fixed ");
-  const ime = await page.context().newCDPSession(page);
-  for (const word of [["t", "tiao", "tiao he", "调和"], ["，"], ["xun", "xun huan", "循环"]]) {
-    for (const text of word) {
-      const { length } = text;
-      await ime.send("Input.imeSetComposition", {
-        text,
-        selectionStart: length,
-        selectionEnd: length,
-      });
-    }
-    await ime.send("Input.insertText", { text: word.at(-1)! });
-  }
-  await expect.poll(() => lineAtCursor(page)).toBe("// fixed 调和，循环");
-});
-
 test("a stage is typed key by key, with and without semicolons, on a computer that is never idle", async ({
   page,
 }) => {
@@ -420,44 +395,10 @@ test("ticks and code agree in another language, on another device and after a pa
   });
 });
 
-test("the editor marks what a lab or this browser lacks, and nothing that works", async ({
+test("the editor explains names, calls and errors in the student's language, and works with an input method", async ({
   page,
 }) => {
   await page.addInitScript(() => void Reflect.deleteProperty(Set.prototype, "union"));
-  await page.goto("/en/labs/workqueue");
-  await expect(page.locator(".monaco-editor .view-line").first()).toBeVisible();
-  const works = "Object.groupBy([1], String); structuredClone(new Map().getOrInsert(1, 2));";
-  await write(page, "queue.ts", `${works}\nDate.now();\nnew URL("");\nnew Set().union(new Set());`);
-  const marks = () =>
-    page.evaluate(() => {
-      const { editor, Uri } = (window as WithMonaco).monaco;
-      return editor
-        .getModelMarkers({ owner: "types", resource: Uri.parse("file:///queue.ts") })
-        .map(({ startLineNumber, message }) => `${startLineNumber}: ${message}`)
-        .sort();
-    });
-  await expect
-    .poll(marks)
-    .toEqual([
-      expect.stringMatching(/^2: Date.now is not available in a lab.*clock.now/),
-      expect.stringMatching(/^3: URL is not available in a lab/),
-      expect.stringMatching(/^4: This version of your browser .* lacks Set.prototype.union/),
-    ]);
-
-  await write(page, "queue.ts", "export const 次数 = limit;");
-  const readColors = () =>
-    page.evaluate(() => {
-      const tokens = [...document.querySelectorAll(".monaco-editor .view-line > span > span")];
-      const [keyword, chinese, latin] = ["export", "次数", "limit"].map((text) => {
-        const token = tokens.find(({ textContent }) => textContent?.includes(text));
-        return token && getComputedStyle(token).color;
-      });
-      return { isHighlighted: keyword !== latin, namesMatch: chinese === latin };
-    });
-  await expect.poll(readColors).toEqual({ isHighlighted: true, namesMatch: true });
-});
-
-test("the editor explains names, calls and errors, in the student's language", async ({ page }) => {
   await page.goto("/zh/labs/workqueue");
   await expect(page.locator(".monaco-editor .view-line").first()).toBeVisible();
   const { keyboard } = page;
@@ -505,6 +446,65 @@ test("the editor explains names, calls and errors, in the student's language", a
     await keyboard.press("Escape");
     await act("formatDocument");
     await expect.poll(async () => (await readModels(page))["queue.ts"]).toContain("count * 2");
+  });
+
+  await test.step("what a lab or this browser lacks is marked, and nothing that works", async () => {
+    const works = "Object.groupBy([1], String); structuredClone(new Map().getOrInsert(1, 2));";
+    await write(
+      page,
+      "queue.ts",
+      `${works}\nDate.now();\nnew URL("");\nnew Set().union(new Set());`,
+    );
+    const marks = () =>
+      page.evaluate(() => {
+        const { editor, Uri } = (window as WithMonaco).monaco;
+        return editor
+          .getModelMarkers({ owner: "types", resource: Uri.parse("file:///queue.ts") })
+          .map(({ startLineNumber, message }) => `${startLineNumber}: ${message}`)
+          .sort();
+      });
+    await expect
+      .poll(marks)
+      .toEqual([
+        expect.stringMatching(/^2: 实验中不能使用 Date.now.*clock.now/),
+        expect.stringMatching(/^3: 实验中不能使用 URL/),
+        expect.stringMatching(/^4: 当前版本的浏览器.*不支持 Set.prototype.union/),
+      ]);
+
+    await write(page, "queue.ts", "export const 次数 = limit;");
+    const readColors = () =>
+      page.evaluate(() => {
+        const tokens = [...document.querySelectorAll(".monaco-editor .view-line > span > span")];
+        const [keyword, chinese, latin] = ["export", "次数", "limit"].map((text) => {
+          const token = tokens.find(({ textContent }) => textContent?.includes(text));
+          return token && getComputedStyle(token).color;
+        });
+        return { isHighlighted: keyword !== latin, namesMatch: chinese === latin };
+      });
+    await expect.poll(readColors).toEqual({ isHighlighted: true, namesMatch: true });
+  });
+
+  await test.step("extensions see a text field, and an input method can write in it", async () => {
+    await write(page, "queue.ts", "");
+    await page.locator(".monaco-editor .view-lines").first().click();
+    // This is how Vimium and its kind decide whether a letter is theirs.
+    await expect(page.locator(".monaco-editor textarea:focus")).toBeEditable();
+
+    await page.keyboard.press("ControlOrMeta+End");
+    await page.keyboard.type("// fixed ");
+    const ime = await page.context().newCDPSession(page);
+    for (const word of [["t", "tiao", "tiao he", "调和"], ["，"], ["xun", "xun huan", "循环"]]) {
+      for (const text of word) {
+        const { length } = text;
+        await ime.send("Input.imeSetComposition", {
+          text,
+          selectionStart: length,
+          selectionEnd: length,
+        });
+      }
+      await ime.send("Input.insertText", { text: word.at(-1)! });
+    }
+    await expect.poll(() => lineAtCursor(page)).toBe("// fixed 调和，循环");
   });
 
   await test.step("a definition opens in the standard library", async () => {

@@ -81,22 +81,15 @@ test("a lesson's cluster starts when its mission can be fetched again", async ({
   await expect(screenOf(page)).toContainText("guestbook created");
 });
 
-test("the full editor loads when the network is back, unless the student is typing", async ({
+test("the full editor does not replace the plain one while the student is typing", async ({
   page,
 }) => {
   const full = page.locator(".monaco-editor").first();
   const plain = page.locator("#workspace-editor textarea:visible");
-  const openWithoutMonaco = async () => {
-    await page.route("**/monaco/**", (route) => route.abort());
-    await page.goto("/en/labs/workqueue");
-    await button(page, workspace.edit.retry).waitFor();
-    await page.unrouteAll();
-  };
-  await openWithoutMonaco();
-  await comeBackOnline(page);
-  await expect(full).toBeVisible();
-
-  await openWithoutMonaco();
+  await page.route("**/monaco/**", (route) => route.abort());
+  await page.goto("/en/labs/workqueue");
+  await button(page, workspace.edit.retry).waitFor();
+  await page.unrouteAll();
   await plain.fill("// typed");
   await comeBackOnline(page);
   await page.waitForFunction(() => "monaco" in window);
@@ -132,7 +125,7 @@ test("a picture that throws leaves the failure's message and the editor", async 
   await expect(lanes(page)).toBeVisible();
 });
 
-test("the full editor loads at a later attempt, whichever of its files was missing", async ({
+test("the full editor loads at a click or when the network is back, whichever of its files was missing", async ({
   page,
   context,
 }) => {
@@ -142,12 +135,12 @@ test("the full editor loads at a later attempt, whichever of its files was missi
   );
   const retry = button(page, workspace.edit.retry);
   await page.goto("/en/labs/workqueue");
-  while (missing.length > 1) {
+  for (const tryAgain of [() => retry.click(), () => comeBackOnline(page)]) {
     await retry.waitFor();
     missing = missing.slice(1);
     await Promise.all([
       context.waitForEvent("requestfailed", (request) => request.url().endsWith(missing[0]!)),
-      retry.click(),
+      tryAgain(),
     ]);
   }
   await paste(page, "export const text: string = 1;\n");
