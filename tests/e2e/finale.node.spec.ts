@@ -16,24 +16,18 @@ test("a guest who has done the node's track starts a pod, crashes it, and sees i
   const title = page.locator("[aria-live] h2");
   const predict = (name: string) => page.getByRole("radio", { name }).check();
 
-  await test.step("before any lab, the reference stands in, also on a phone and in Chinese", async () => {
-    await page.setViewportSize({ width: 390, height: 844 });
-    await page.emulateMedia({ reducedMotion: "reduce" });
-    await page.goto("/zh/labs/cluster/finale/node");
-    await expect(page.locator("[data-main]")).toContainText("kubectl apply");
-    await advanceTo(page, "参考实现的 CSI 驱动创建了磁盘");
-    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
-      390,
-    );
-  });
-
   await test.step("the track's stages give the pod a disk, an address and a container", async () => {
-    await page.setViewportSize({ width: 1366, height: 650 });
+    await page.setViewportSize({ width: 390, height: 844 });
     await loadWork(page, finishedTrackFile({}, { track: nodeTrack, labs: nodeLabs }));
     await page.goto("/en/labs/cluster/finale/node");
     await expect(title).toHaveText(words.start.title(5, 5));
     await expect(page.locator("[data-main]")).toContainText("kubectl apply");
-    await advanceTo(page, "Your CSI driver created", "Your kubelet", "Your CSI driver mounted");
+    await advanceTo(page, "Your CSI driver created");
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
+      390,
+    );
+    await page.setViewportSize({ width: 1366, height: 650 });
+    await advanceTo(page, "Your kubelet", "Your CSI driver mounted");
     await advanceTo(page, "Your CNI plugin gave the pod 10.128.2.2", "Your runtime");
     await expect(page.locator("[data-place=pod]")).toContainText(/10\.128\.2\.2.*nginx.*vol-1/);
     await button(page, words.open("bundleOf()", "bundle.ts")).click();

@@ -78,36 +78,32 @@ test("a guest's operator builds a cluster, survives a kill and a lost disk, and 
   await advanceTo(page, "holds back", "saved a backup", "Only the backup is left");
   await expect(page.getByText(words.question.right)).toBeVisible();
 
+  const hrefOf = async (name: string) =>
+    (await page.getByRole("link", { name }).getAttribute("href"))!;
+  const toGo = await hrefOf("Read a reconciler in Go");
+  const toTemplate = await hrefOf("Start from the template");
+
   await page.locator("[data-main]").press("Enter");
   await expect(page).toHaveURL("/en/tracks/operators/summary");
   const otherLabs = page.getByRole("region", { name: summaryWords.otherLabs.title });
   await expect(otherLabs.getByRole("link")).toHaveText([/informer/, /work queue/]);
   await expect(page.getByText("mgr.GetAPIReader()")).toBeVisible();
   expect(requests.filter((url) => url.includes("/solution"))).toEqual([]);
-});
 
-test("the ways onward lead to the Go, and to the template's commands", async ({ page }) => {
-  await page.goto("/en/labs/cluster/finale/operator");
-  await page.getByRole("link", { name: "Read a reconciler in Go" }).click();
-  await expect(page.getByRole("heading", { name: /The Go that you/ })).toBeInViewport();
-
-  await page.goBack();
-  await page.getByRole("link", { name: "Start from the template" }).click();
-  await expect(page.getByText("npm run new controller")).toBeVisible();
-});
-
-test("a reload returns to the open chapter", async ({ page }) => {
-  await page.goto("/en/labs/cluster/finale/operator");
-  await button(page, /^Lose a disk$/).click();
-  await expect(page).toHaveURL(/#disk$/);
-  await page.reload();
-  await expect(page.getByRole("radio", { name: "removes the member" })).toBeVisible();
+  await test.step("the ways onward lead to the Go, and to the template's commands", async () => {
+    await page.goto(toGo);
+    await expect(page.getByRole("heading", { name: /The Go that you/ })).toBeInViewport();
+    await page.goto(toTemplate);
+    await expect(page.getByText("npm run new controller")).toBeVisible();
+  });
 });
 
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test("the operator's finale fits, in Chinese and with reduced motion", async ({ page }) => {
+  test("the operator's finale fits, in Chinese and with reduced motion, and a reload returns to the open chapter", async ({
+    page,
+  }) => {
     await page.emulateMedia({ reducedMotion: "reduce" });
     await page.goto("/zh/labs/cluster/finale/operator");
     await expect(page.locator("[data-main]")).toContainText("kubectl apply");
@@ -115,5 +111,10 @@ test.describe("on a phone", () => {
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
       390,
     );
+
+    await button(page, /^丢失磁盘$/).tap();
+    await expect(page).toHaveURL(/#disk$/);
+    await page.reload();
+    await expect(page.getByRole("radio", { name: "把它移出 etcd" })).toBeVisible();
   });
 });

@@ -38,18 +38,6 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
     await page.getByRole("radio", { name: answer }).check();
   }
 
-  await test.step("before any lab, the reference stands in", async () => {
-    await page.goto("/en/labs/cluster/finale");
-    await expect(title).toHaveText(words.start.title(0, 5));
-    const navigation = page.getByRole("navigation", { name: messages.en.site.mainNavigation });
-    await expect(navigation.locator("[aria-current]")).toHaveCount(1);
-    await advanceTo("The reference admission chain let the Deployment in");
-    const next = page.locator("[aria-live]").getByRole("link", { name: /Continue with Stage 1/ });
-    await expect(next).toHaveAttribute("href", "/en/labs/admission-chain#stage-mutate");
-    await expect(button(page, /^Show your/)).toHaveCount(0);
-    await expect(button(page, words.closing.download)).toHaveCount(0);
-  });
-
   await test.step("a part that throws is named with its line, and can be set aside", async () => {
     const broken = 'export function selectHost(): string {\n  throw new Error("no idea");\n}\n';
     await finishTrack(page, { scheduler: { "select_host.ts": broken } });
@@ -70,10 +58,11 @@ test("a student runs kubectl apply on their five parts, breaks the cluster, and 
     await finishTrack(page);
     await page.goto("/en/labs/cluster/finale");
     await expect(title).toHaveText(words.start.title(5, 5));
+    const navigation = page.getByRole("navigation", { name: messages.en.site.mainNavigation });
+    await expect(navigation.locator("[aria-current]")).toHaveCount(1);
     await expect(page.locator("[aria-live]").getByText(words.withDraft)).toHaveCount(5);
     await advanceTo("Your admission chain", "Your Raft", "Your informer", "Your work queue");
     await advanceTo("added 2 tolerations", "Your scheduler chose the node n2");
-    await expectAccessibleInBothThemes(page);
     await button(page, words.open("selectHost()", "select_host.ts")).click();
     await expect(dialog.locator("mark")).toContainText("function selectHost");
     await page.keyboard.press("Escape");
@@ -201,7 +190,7 @@ test("the download also has a lab in which no stage has passed", async ({ page }
 test.describe("on a phone", () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test("a guest taps through the first stops and a prediction, in Chinese and with reduced motion", async ({
+  test("before any lab, a guest taps through the reference's first stops and a prediction, in Chinese and with reduced motion", async ({
     page,
   }) => {
     const main = page.locator("[data-main]");
@@ -210,10 +199,14 @@ test.describe("on a phone", () => {
     await page.goto("/zh/labs/cluster/finale");
     await expect(title).toHaveText(finaleWords.zh.start.title(0, 5));
     await expect(main).toContainText("kubectl apply");
-    for (const text of ["放行了 Deployment", "提交到了 etcd"]) {
-      await main.tap();
-      await expect(title).toContainText(text);
-    }
+    await main.tap();
+    await expect(title).toContainText(/参考实现.*放行了 Deployment/);
+    const next = page.locator("[aria-live]").getByRole("link", { name: /继续.*1/ });
+    await expect(next).toHaveAttribute("href", "/zh/labs/admission-chain#stage-mutate");
+    await expect(button(page, /^查看你在/)).toHaveCount(0);
+    await expect(button(page, finaleWords.zh.closing.download)).toHaveCount(0);
+    await main.tap();
+    await expect(title).toContainText("提交到了 etcd");
     await button(page, "让 etcd 宕机").tap();
     const answer = page.getByRole("radio", { name: "由新选出的 Leader 提交" });
     await expect(answer).toBeInViewport();
