@@ -244,7 +244,7 @@ test("a reader view has whole sentences and a prediction's choices, and no label
 test.describe("on a touch screen", () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
-  test("a long command leaves a small phone's key bar and the timeline in view", async ({
+  test("a long command leaves a phone's key bar and timeline in view, and a tablet shows a past moment's details", async ({
     page,
   }) => {
     const keyBar = page.getByRole("group", { name: consoleWords.en.terminal.keyBar });
@@ -258,11 +258,8 @@ test.describe("on a touch screen", () => {
     const input = (await commandLine(page).boundingBox())!;
     expect(input.y + input.height).toBeLessThanOrEqual(keys.y + 1);
     expect(keys.y + keys.height).toBeLessThanOrEqual((await timeline.boundingBox())!.y + 1);
-  });
 
-  test("a tablet shows a past moment's details", async ({ page }) => {
     await page.setViewportSize({ width: 1024, height: 768 });
-    await page.goto("/en/labs/cluster");
     await runCommand(page, "kubectl get nodes", "VERSION");
     await stepBackToDetails(page);
     await page.screenshot({ path: test.info().outputPath("tablet.png") });

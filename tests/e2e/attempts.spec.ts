@@ -88,18 +88,26 @@ test("an attempt survives the lesson link, a reload, a second tab and starting o
   });
 });
 
-test("a mission that was completed offline is verified when the network returns, on any page", async ({
+test("a withheld hint is not counted, and a mission that was completed offline is verified later, on any page", async ({
   page,
 }) => {
   const words = consoleWords.en;
   await createAccount(page.request);
   await page.route("**/api/submissions", (route) => route.abort());
+  await page.route("**/hints.json", (route) =>
+    route.fulfill({ status: 403, contentType: "text/plain", body: "A class is holding an exam." }),
+  );
   await page.goto("/en/missions/deploy?seed=1");
+  await runCommand(page, "k apply -f guestbook.yaml", "guestbook created");
+  await button(page, words.missions.hint).click();
+  await expect(page.getByText(words.missions.hintsUnavailable)).toBeVisible();
   await runCommand(
     page,
-    "k apply -f guestbook.yaml; k scale deploy guestbook --replicas=5; k expose deploy guestbook --port=80 --target-port=8080; sleep 30",
+    "k scale deploy guestbook --replicas=5; k expose deploy guestbook --port=80 --target-port=8080; sleep 30",
   );
   await expect(page.getByText(words.verification.problems.offline)).toBeVisible();
+  const facts = page.getByText(attemptWords.en.commands(2)).last();
+  await expect(facts).toContainText(incidentWords.en.hints(0));
   await page.getByRole("link", { name: words.missions.all }).click();
   const card = page.getByRole("listitem").filter({ hasText: "Deploy and expose" });
   await expect(card).toContainText(missionList.done);
@@ -170,20 +178,4 @@ test.describe("on a phone", () => {
     await tap(words.missions.back, words.missions.explore.goBack, words.missions.back);
     await expect(page.getByText(words.missions.passed)).toBeInViewport();
   });
-});
-
-test("a hint that the server withholds is not counted", async ({ page }) => {
-  const words = consoleWords.en;
-  await page.route("**/hints.json", (route) =>
-    route.fulfill({ status: 403, contentType: "text/plain", body: "A class is holding an exam." }),
-  );
-  await page.goto("/en/missions/pods-come-back?seed=423838");
-  await runCommand(page, "kubectl get daemonsets", "surveys-blue");
-
-  await button(page, words.missions.hint).click();
-  await expect(page.getByText(words.missions.hintsUnavailable)).toBeVisible();
-  await runCommand(page, "kubectl delete daemonset surveys-blue", "deleted");
-
-  const facts = await page.getByText(attemptWords.en.commands(2)).last().innerText();
-  expect(facts).toContain(incidentWords.en.hints(0));
 });

@@ -8,16 +8,12 @@ import { runCommand } from "./helpers/terminal";
 const words = consoleWords.en;
 const review = fixReviewWords.en;
 
-test("a mission's page shows the command for a terminal, if it works there", async ({ page }) => {
-  const fold = page.getByText("Play this with your own kubectl");
-  await page.goto("/en/missions/connection-refused?seed=3");
-  await fold.click();
-  await expect(page.getByText("cluster -- --mission connection-refused --seed 3")).toBeVisible();
-  await expectAccessibleInBothThemes(page);
+const terminalFold = "Play this with your own kubectl";
 
+test("a mission that does not work in a terminal offers no command for one", async ({ page }) => {
   await page.goto("/en/missions/release-conflicts");
   await expect(page.getByText(review.notice)).toBeVisible();
-  await expect(fold).toHaveCount(0);
+  await expect(page.getByText(terminalFold)).toHaveCount(0);
 });
 
 test("a fix that does not last is improved in the same attempt, and verified", async ({ page }) => {
@@ -30,7 +26,13 @@ test("a fix that does not last is improved in the same attempt, and verified", a
   await runCommand(page, "kubectl label pods --all team=platform --overwrite; sleep 10");
   await expect(panel.getByText(review.objected)).toBeVisible();
   await expect(panel).toContainText("The fix did not last");
-  await expectAccessibleInBothThemes(page);
+
+  await test.step("the page shows the command that plays this seed in a terminal", async () => {
+    await page.getByText(terminalFold).click();
+    const command = "cluster -- --mission connection-refused --seed 568277";
+    await expect(page.getByText(command)).toBeVisible();
+    await expectAccessibleInBothThemes(page);
+  });
 
   await page.reload();
   await expect(panel.getByText(review.objected)).toBeVisible();

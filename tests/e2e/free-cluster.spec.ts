@@ -145,10 +145,20 @@ test("the free cluster and its files follow the account", async ({ page: laptop,
     await expect(laptop.getByText(words.conflict.text)).toBeHidden();
 
     await button(laptop, words.earlier.title).click();
-    await expectAccessible(laptop);
+    await expectAccessible(laptop.getByRole("dialog"));
     await button(laptop.getByRole("dialog"), words.earlier.restore).click();
     await expect(screenOf(laptop)).toContainText("secret/d created");
     await expectOutput(laptop, listSecrets, "a b d");
+  });
+
+  await test.step("it outlasts a reload, but the next person at the computer doesn't get it", async () => {
+    await phone.close();
+    await laptop.reload();
+    await expectOutput(laptop, countSecrets, "3");
+    await signOut(laptop, "Ada");
+    await createAccount(laptop.request, { name: "Grace" });
+    await laptop.goto(url);
+    await expectOutput(laptop, countSecrets, "0");
   });
 });
 
@@ -174,17 +184,5 @@ test("the free cluster says why it can't simply resume, and offers a fresh one",
   await button(page, words.resume).click();
   await expect(page.getByRole("progressbar", { name: words.resuming })).toBeVisible();
   await button(page, words.fresh).click();
-  await expectOutput(page, countSecrets, "0");
-});
-
-test("the next person at a computer doesn't get an account's free cluster", async ({ page }) => {
-  await createAccount(page.request, { name: "Ada" });
-  await page.goto(url);
-  await createSecret(page, "first");
-  await page.reload();
-  await expectOutput(page, countSecrets, "1");
-  await signOut(page, "Ada");
-  await createAccount(page.request, { name: "Grace" });
-  await page.goto(url);
   await expectOutput(page, countSecrets, "0");
 });

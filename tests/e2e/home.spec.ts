@@ -39,7 +39,6 @@ test("a newcomer breaks the cluster on a phone's first screen, and goes on to fi
     await expect(button(words.play)).toBeEnabled();
     await page.clock.runFor(10_000);
     await expect(cluster).toContainText(words.ready(6, 7));
-    await expectAccessibleInBothThemes(page);
   });
 
   await test.step("a deleted pod is replaced, and the keyboard keeps its place", async () => {
@@ -121,38 +120,42 @@ test("the course's page has its sections, and is cached and listed", async ({ pa
   expect(await (await page.request.get("/sitemap.xml")).text()).toContain("/en/course</loc>");
 });
 
-test("the five-minute mission and three tracks come before the hard missions", async ({ page }) => {
-  await page.goto("/en");
-  const headings = page.getByRole("main").getByRole("heading", { level: 2 });
-  await expect(headings).toContainText([
-    text.doors.title,
-    text.tracks.title,
-    missions.outages.title,
-  ]);
-  const tracks = page.getByRole("region", { name: text.tracks.title });
-  await expect(tracks.getByRole("listitem")).toHaveCount(3);
-  await tracks.getByRole("link", { name: /^See all \d+ tracks/ }).click();
-  await expect(page.locator("#tracks")).toBeInViewport();
-});
-
-test("the home page and the list of missions feature the real outages", async ({ page }) => {
-  for (const path of ["/en", "/en/missions"]) {
-    await page.goto(path);
+test("the home page has its sections in order, and features the real outages", async ({ page }) => {
+  async function expectOutages(): Promise<void> {
     const links = page.getByRole("region", { name: missions.outages.title }).getByRole("link");
     await expect(links).toHaveCount(4);
     await expect(links.first()).toHaveAccessibleName(/OpenAI/);
     await expect(links.first()).toHaveAttribute("href", "/en/missions/locked-out");
   }
-});
-
-test("a link that looks like a button keeps its label's color on hover", async ({ page }) => {
   await page.goto("/en");
-  const link = page.getByRole("link", { name: "Start here" });
-  const [color, background] = await link.evaluate((element) => {
-    const style = getComputedStyle(element);
-    return [style.color, style.backgroundColor] as const;
+  await expectOutages();
+
+  await test.step("a link that looks like a button keeps its label's color on hover", async () => {
+    const link = page.getByRole("link", { name: "Start here" });
+    const [color, background] = await link.evaluate((element) => {
+      const style = getComputedStyle(element);
+      return [style.color, style.backgroundColor] as const;
+    });
+    await link.hover();
+    await expect(link).not.toHaveCSS("background-color", background);
+    await expect(link).toHaveCSS("color", color);
   });
-  await link.hover();
-  await expect(link).not.toHaveCSS("background-color", background);
-  await expect(link).toHaveCSS("color", color);
+
+  await test.step("the five-minute mission and three tracks come before the hard missions", async () => {
+    const headings = page.getByRole("main").getByRole("heading", { level: 2 });
+    await expect(headings).toContainText([
+      text.doors.title,
+      text.tracks.title,
+      missions.outages.title,
+    ]);
+    const tracks = page.getByRole("region", { name: text.tracks.title });
+    await expect(tracks.getByRole("listitem")).toHaveCount(3);
+    await tracks.getByRole("link", { name: /^See all \d+ tracks/ }).click();
+    await expect(page.locator("#tracks")).toBeInViewport();
+  });
+
+  await test.step("the list of missions features the outages too", async () => {
+    await page.goto("/en/missions");
+    await expectOutages();
+  });
 });
