@@ -4,12 +4,34 @@ import { cpSync, mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { afterAll, expect, it, onTestFinished } from "vitest";
+import { writeFileAtomic } from "@/lib/files";
 import { freePort } from "@/scripts/shared/free-port";
 
 const course = mkdtempSync(path.join(tmpdir(), "reconcile-weak-tests-"));
-for (const part of ["content", "labs"])
-  cpSync(path.join("examples/bank", part), path.join(course, part), { recursive: true });
 afterAll(() => rmSync(course, { recursive: true, force: true }));
+
+const labs = ["sound", "split-bill"];
+for (const lab of labs) {
+  for (const file of [
+    "README.md",
+    "split.test.ts",
+    "split.hidden.test.ts",
+    "solution",
+    "starter",
+  ]) {
+    const example = path.join("examples/bank/labs/split-bill", file);
+    cpSync(example, path.join(course, "labs", lab, file), { recursive: true });
+  }
+}
+const modules = [{ id: "basics", title: "Basics", lessons: [{ id: "shares", labs }] }];
+writeFileAtomic(
+  path.join(course, "content/course.yaml"),
+  JSON.stringify({ languages: ["en"], modules }),
+);
+writeFileAtomic(
+  path.join(course, "content/basics/shares/en.mdx"),
+  "---\ntitle: Shares\nsummary: How to split a bill.\nminutes: 1\n---\n\n## Why\n\nEverybody pays.\n",
+);
 
 const env = {
   ...process.env,
@@ -32,7 +54,7 @@ const emptyTest = `import { it } from "vitest"; import * as split from "./split"
   it("runs", () => { Object.keys(split); });`;
 
 it("stops a build and the check at a lab that passes wrong code, and tests only changed labs", () => {
-  const record = path.join(course, ".reconcile/build/tested-labs/bank-account");
+  const record = path.join(course, ".reconcile/build/tested-labs/sound");
   expect(run("build")).toMatchObject({ status: 0 });
   const { mtimeMs } = statSync(record);
 
@@ -73,6 +95,6 @@ it("starts a site that has no release without its refused labs, and says how to 
   expect(output).toMatch(/with itself[^]*passes even if[^]*without these labs.*mirror, split-bill/);
   const statusOf = async (lab: string) =>
     (await fetch(`http://127.0.0.1:${PORT}/en/labs/${lab}`)).status;
-  expect([await statusOf("bank-account"), await statusOf("split-bill")]).toEqual([200, 404]);
+  expect([await statusOf("sound"), await statusOf("split-bill")]).toEqual([200, 404]);
   expect(run("update")).toEqual({ status: 1, output: expect.stringContaining("with itself") });
 });
