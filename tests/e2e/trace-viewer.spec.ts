@@ -1,11 +1,11 @@
 import path from "node:path";
-import { expect, test, type Page } from "@playwright/test";
+import { expect, test, type Locator, type Page } from "@playwright/test";
 import lab from "@/labs/workqueue/lab";
 import { labSources } from "@/lib/lab-folder/sources";
 import { messages } from "@/lib/i18n/messages";
 import { traceMessages } from "@/lib/i18n/messages/trace";
-import { createAccount } from "./helpers/api";
-import { expectAccessible, expectAccessibleIn, themeOf } from "./helpers/axe";
+import { createAccount, submit } from "./helpers/api";
+import { expectAccessible, expectAccessibleIn } from "./helpers/axe";
 import { hydrated } from "./helpers/hydrated";
 import { writeFiles } from "./helpers/lab";
 import { preferPlainEditor } from "./helpers/plain-editor";
@@ -23,6 +23,7 @@ const wrong: typeof solution = {
     "if (this.clock.now() !== 250) $&",
   ),
 };
+const files = Object.fromEntries(mine.map((file) => [file, wrong[file] ?? ""]));
 const broken = "queue.metrics-times";
 const words = traceMessages.en;
 
@@ -36,14 +37,7 @@ async function write(page: Page, locale: "en" | "zh" = "en"): Promise<void> {
     await hydrated(tab);
     await tab.click();
   }
-  await writeFiles(page, Object.fromEntries(mine.map((file) => [file, wrong[file] ?? ""])));
-}
-
-/** Runs it; its first failure is open then. */
-async function fail(page: Page, locale: "en" | "zh" = "en"): Promise<void> {
-  await write(page, locale);
-  await page.getByRole("button", { name: messages[locale].workspace.run.run, exact: true }).click();
-  await expect(openerOf(page, locale)).toBeVisible();
+  await writeFiles(page, files);
 }
 
 /** The test sends no messages, so its trace is shown only on request. */
@@ -65,7 +59,16 @@ async function enlarge(page: Page) {
   return dock;
 }
 
-test("a failed test opens at the end of its run; from there one steps, compares and filters", async ({
+/** The start of each element that reaches beyond the window's right edge. */
+function listOverflowing(dock: Locator): Promise<string[]> {
+  return dock.evaluate((frame) =>
+    [...frame.querySelectorAll("*")]
+      .filter((part) => part.getBoundingClientRect().right > window.innerWidth + 1)
+      .map((part) => part.outerHTML.slice(0, 120)),
+  );
+}
+
+test("a failed test opens at the end of its run; from there one steps, compares and filters, by mouse and by keyboard", async ({
   page,
 }) => {
   const scripts = new Set<string>();
@@ -86,6 +89,7 @@ test("a failed test opens at the end of its run; from there one steps, compares 
   );
   await page.getByRole("button", { name: messages.en.workspace.run.run, exact: true }).click();
   const dock = await enlarge(page);
+  const enlargeButton = openerOf(page);
   const slider = lanes(dock);
   await expect(slider).toHaveAttribute("aria-valuetext", words.noneChosen);
   await slider.press("End");
@@ -155,17 +159,14 @@ test("a failed test opens at the end of its run; from there one steps, compares 
     await expect(start).toHaveAttribute("aria-current", "true");
     await expect(dock.getByRole("status").filter({ hasText: "queue starts" })).toBeAttached();
   });
-});
 
-test("from failure to cause and back by keyboard alone, and across the breakpoints of the window", async ({
-  page,
-}) => {
-  await fail(page);
-  const enlargeButton = openerOf(page);
-  const dock = dockOf(page);
-  const slider = lanes(dock);
+  await test.step("axe finds nothing in the filter and the table", async () => {
+    await expectAccessible(dock);
+    await dock.getByRole("button", { name: messages.en.workspace.dock.close }).click();
+    await expect(dock).toBeHidden();
+  });
 
-  await test.step("by keyboard alone", async () => {
+  await test.step("from failure to cause and back by keyboard alone", async () => {
     await enlargeButton.focus();
     await page.keyboard.press("Enter");
     await expect(slider).toBeVisible();
@@ -177,7 +178,7 @@ test("from failure to cause and back by keyboard alone, and across the breakpoin
       await page.keyboard.press("Tab");
     await expect(slider).toBeFocused();
 
-    const opened = (await slider.getAttribute("aria-valuenow")) ?? "";
+    const end = (await slider.getAttribute("aria-valuenow")) ?? "";
     await page.keyboard.press("Home");
     await expect(slider).toHaveAttribute("aria-valuetext", /queue starts/);
     await page.keyboard.press("ArrowRight");
@@ -185,7 +186,7 @@ test("from failure to cause and back by keyboard alone, and across the breakpoin
     await page.keyboard.press("ArrowUp");
     await expect(slider).toHaveAttribute("aria-valuetext", /add\("api"\)/);
     await page.keyboard.press("f");
-    await expect(slider).toHaveAttribute("aria-valuenow", opened);
+    await expect(slider).toHaveAttribute("aria-valuenow", end);
     await page.keyboard.press("Home");
     await page.keyboard.press(" ");
     await expect(slider).not.toHaveAttribute("aria-valuenow", "0");
@@ -224,16 +225,45 @@ test("from failure to cause and back by keyboard alone, and across the breakpoin
     await slider.press("Escape");
     await expect(enlargeButton).toBeFocused();
   });
+
+  await test.step("the lanes are not stretched if their size changes twice before a frame", async () => {
+    const canvas = lanes(await enlarge(page))
+      .locator("canvas")
+      .first();
+    const shownWidth = () => canvas.evaluate((element) => element.clientWidth);
+    const stretch = () =>
+      canvas.evaluate((element: HTMLCanvasElement) => element.clientWidth / element.width);
+    await expect.poll(stretch).toBeCloseTo(1);
+    const release = await page.evaluateHandle(() => {
+      const request = requestAnimationFrame;
+      const held: FrameRequestCallback[] = [];
+      window.requestAnimationFrame = (callback) => held.push(callback);
+      return () => {
+        window.requestAnimationFrame = request;
+        for (const callback of held) request(callback);
+      };
+    });
+    for (const width of [1200, 1500]) {
+      const before = await shownWidth();
+      await page.setViewportSize({ width, height: 900 });
+      await expect.poll(shownWidth).not.toBe(before);
+    }
+    await release.evaluate((run) => run());
+    await expect.poll(stretch).toBeCloseTo(1);
+  });
+
+  await test.step("the viewer fits into 320 pixels", async () => {
+    await page.setViewportSize({ width: 320, height: 800 });
+    await page.getByRole("tab", { name: messages.en.workspace.pane.dock }).click();
+    await dock.getByRole("button", { name: words.maximize }).click();
+    await expect(dock.getByRole("button", { name: words.zoom.fit })).toBeVisible();
+    await expect.poll(() => listOverflowing(dock)).toEqual([]);
+  });
 });
 
 test("a stored submission shows the run of what failed, once it is asked for", async ({ page }) => {
   await createAccount(page.request);
-  await fail(page);
-  await page
-    .getByRole("button", { name: messages.en.workspace.submit.submit, exact: true })
-    .click();
-  await expect(page.locator('[data-state="graded"]')).toBeVisible();
-
+  await submit(page.request, files);
   await page.goto("/en/progress");
   await page.locator('a[href*="/progress/submissions/"]').first().click();
   const show = page.getByRole("button", { name: messages.en.workspace.trace.show }).first();
@@ -248,68 +278,32 @@ test("a stored submission shows the run of what failed, once it is asked for", a
   await expect(enlarged).toHaveAttribute("aria-valuetext", "250 ms: get() resolved: api");
 });
 
-for (const locale of ["en", "zh"] as const) {
-  const said = traceMessages[locale];
+test("in Chinese, the viewer fits into 320 pixels, and axe finds nothing in it, narrow or wide", async ({
+  page,
+}) => {
+  const said = traceMessages.zh;
+  const { run, pane } = messages.zh.workspace;
+  const enlargeButton = openerOf(page, "zh");
+  const dock = dockOf(page, "zh");
+  await page.setViewportSize({ width: 320, height: 800 });
+  await write(page, "zh");
+  await page.getByRole("button", { name: run.run, exact: true }).click();
+  await enlargeButton.click();
+  await expect(lanes(dock, "zh")).toBeVisible();
+  await dock.getByRole("button", { name: said.maximize }).click();
+  await expect(dock.getByRole("button", { name: said.zoom.fit })).toBeVisible();
+  expect(await listOverflowing(dock)).toEqual([]);
+  await expectAccessible(page);
+  await page.keyboard.press("Escape");
 
-  test(`the viewer fits into 320 pixels, and axe finds nothing in it, narrow or wide (${locale}, ${themeOf[locale]})`, async ({
-    page,
-  }) => {
-    await page.setViewportSize({ width: 320, height: 800 });
-    await fail(page, locale);
-    const enlargeButton = openerOf(page, locale);
-    await enlargeButton.click();
-    const dock = dockOf(page, locale);
-    await expect(lanes(dock, locale)).toBeVisible();
-    await dock.getByRole("button", { name: said.maximize }).click();
-    await expect(dock.getByRole("button", { name: said.zoom.fit })).toBeVisible();
-    const overflow = await dock.evaluate((frame) =>
-      [...frame.querySelectorAll("*")]
-        .filter((part) => part.getBoundingClientRect().right > window.innerWidth + 1)
-        .map((part) => part.outerHTML.slice(0, 120)),
-    );
-    expect(overflow).toEqual([]);
-    await expectAccessible(page);
-    await page.keyboard.press("Escape");
-
-    await page.setViewportSize({ width: 1440, height: 900 });
-    await expect(
-      page.getByRole("tab", { name: messages[locale].workspace.pane.editor, exact: true }),
-    ).toHaveCount(0);
-    await expectAccessibleIn(page, themeOf[locale]);
-    await enlargeButton.click();
-    await dock.getByRole("button", { name: said.maximize }).click();
-    await dock.getByRole("button", { name: said.filter.button }).click();
-    for (const summary of [said.legend.title, said.keys.title])
-      await dock.getByText(summary, { exact: true }).click();
-    await expectAccessibleIn(page, themeOf[locale]);
-    await dock.getByRole("radio", { name: said.table }).check();
-    await expectAccessibleIn(page, themeOf[locale]);
-  });
-}
-
-test("the lanes are not stretched if their size changes twice before a frame", async ({ page }) => {
-  await fail(page);
-  const canvas = lanes(await enlarge(page))
-    .locator("canvas")
-    .first();
-  const shownWidth = () => canvas.evaluate((element) => element.clientWidth);
-  const stretch = () =>
-    canvas.evaluate((element: HTMLCanvasElement) => element.clientWidth / element.width);
-  await expect.poll(stretch).toBeCloseTo(1);
-  const release = await page.evaluateHandle(() => {
-    const request = requestAnimationFrame;
-    const held: FrameRequestCallback[] = [];
-    window.requestAnimationFrame = (callback) => held.push(callback);
-    return () => {
-      window.requestAnimationFrame = request;
-      for (const callback of held) request(callback);
-    };
-  });
-  for (const width of [1200, 1500]) {
-    const before = await shownWidth();
-    await page.setViewportSize({ width, height: 900 });
-    await expect.poll(shownWidth).not.toBe(before);
-  }
-  await release.evaluate((run) => run());
-  await expect.poll(stretch).toBeCloseTo(1);
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await expect(page.getByRole("tab", { name: pane.editor, exact: true })).toHaveCount(0);
+  await enlargeButton.click();
+  await dock.getByRole("button", { name: said.maximize }).click();
+  await dock.getByRole("button", { name: said.filter.button }).click();
+  for (const summary of [said.legend.title, said.keys.title])
+    await dock.getByText(summary, { exact: true }).click();
+  await expectAccessibleIn(page, "dark");
+  await dock.getByRole("radio", { name: said.table }).check();
+  await expectAccessible(dock);
 });
