@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect } from "@playwright/test";
 import definition from "@/labs/workqueue/lab";
@@ -6,14 +7,18 @@ import { en as forms } from "@/lib/i18n/messages/class-forms";
 import { en as grades } from "@/lib/i18n/messages/class-grades";
 import { en as insights } from "@/lib/i18n/messages/class-insights";
 import { en as plan } from "@/lib/i18n/messages/class-plan";
+import { en as syllabus } from "@/lib/i18n/messages/class-syllabus";
 import { en as t } from "@/lib/i18n/messages/classes";
 import { labSources } from "@/lib/lab-folder/sources";
 import { submit } from "./helpers/api";
 import { expectAccessibleFromTop, expectAccessibleInBothThemes } from "./helpers/axe";
 import { exportRows } from "./helpers/classroom";
 import { confirmDialog, follow, openDialog, press, rowOf } from "./helpers/controls";
-import { testWithOwnServer as test } from "./helpers/fixtures";
+import { preferPlainEditor } from "./helpers/plain-editor";
+import { createTestWithServerPerFile } from "./helpers/server-per-file";
+import { withoutTypeScript } from "./helpers/without-typescript";
 
+const test = createTestWithServerPerFile();
 const lab = labSources(path.join(import.meta.dirname, "..", "..", "labs", "workqueue"), definition);
 const title = definition.title.en;
 const { adjust } = grades;
@@ -47,6 +52,8 @@ test("a term: planned, graded, exported and copied", async ({ page, classroom, n
     const student = await newPage();
     await classroom.enroll(student.request, "Ada");
     await submit(student.request, lab.solution);
+    await preferPlainEditor(student);
+    await withoutTypeScript(student);
     await student.goto("/en/labs/workqueue");
     const bar = student.getByRole("complementary", { name: grades.lab.label });
     await expect(bar).toContainText(`${grades.lab.partial} · ${grades.lab.points(40, 50)}`);
@@ -232,5 +239,58 @@ test("a range of stages is one row, with a date for each section", async ({ page
     await openDialog(page, `${t.remove} · ${part} · A, B`);
     await confirmDialog(page, t.remove);
     await expect(row).toHaveText([/Jan 15.*77/]);
+  });
+});
+
+test("an instructor adapts the sample syllabus in a file, and assigns it", async ({
+  page,
+  classroom,
+}) => {
+  const points = page.getByLabel(`${plan.points} · ${title}`, { exact: true });
+  const refusal = page.getByRole("alert").filter({ hasText: syllabus.refused("fall.yaml") });
+  async function upload(text: string): Promise<void> {
+    const input = page.getByLabel(syllabus.load);
+    await expect(input).toBeEnabled();
+    await input.setInputFiles({
+      name: "fall.yaml",
+      mimeType: "text/yaml",
+      buffer: Buffer.from(text),
+    });
+  }
+  await page.goto(`/en${classroom.path}/plan`);
+
+  const saved = await test.step("the sample is edited and saved", async () => {
+    await page
+      .getByLabel(plan.source)
+      .selectOption({ label: syllabus.option(syllabus.sample, 12) });
+    await expect(page.getByRole("rowheader", { name: /^Week \d+ · / })).toHaveCount(12);
+    await expect(page.getByText(syllabus.missing)).toHaveCount(0);
+    await points.fill("77");
+    const [download] = await Promise.all([
+      page.waitForEvent("download"),
+      press(page, syllabus.save),
+    ]);
+    return readFileSync(await download.path(), "utf8");
+  });
+
+  await test.step("a bad file is refused with its line, and an unknown id is named", async () => {
+    await page.reload();
+    await upload(saved.replace("topic:", "topik:"));
+    await expect(refusal).toContainText("Line 2: There is no field “topik”");
+    await upload(saved.replace("lesson: etcd", "lesson: etdc"));
+    await expect(page.getByText("Week 2: lesson “etdc” (did you mean “etcd”?)")).toBeVisible();
+    await expect(refusal).toHaveCount(0);
+    await expectAccessibleFromTop(page);
+  });
+
+  await test.step("the corrected file becomes the term's assignments", async () => {
+    await upload(saved);
+    await expect(page.getByText(syllabus.missing)).toHaveCount(0);
+    await expect(points).toHaveValue("77");
+    await page.getByLabel(plan.start).fill("2099-01-05");
+    await page.getByRole("button", { name: /^Create \d+ assignments$/ }).click();
+    await expect(page).toHaveURL(/\/assignments$/);
+    const row = page.getByRole("row").filter({ hasText: title }).filter({ hasText: "77" });
+    await expect(row).toContainText("Feb 1, 2099");
   });
 });
