@@ -38,7 +38,8 @@ export function onEachDatabase(
 
 /**
  * Defines tests of rules that are the same code on both databases. They run on PostgreSQL, which is
- * stricter about types, the order of rows and concurrent writes, and on SQLite where that is missing.
+ * stricter about types and the order of rows, and on SQLite where that is missing. Each database
+ * orders concurrent writes in its own way, so a test of those needs {@link onEachDatabase}.
  */
 export function onOneDatabase(title: string, define: (databases: TestDatabases) => void): void {
   if (process.env.ONLY_SQLITE || !postgresBinaries())

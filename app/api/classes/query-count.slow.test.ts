@@ -20,7 +20,7 @@ import { submit } from "@/lib/progress/submissions";
 import { getCatalog } from "@/lib/site/catalog";
 import type { Handler } from "@/lib/site/json-route";
 import { allLabs } from "@/lib/site/labs";
-import { onOneDatabase } from "@/tests/helpers/databases";
+import { onEachDatabase } from "@/tests/helpers/databases";
 import { callRoute } from "@/tests/helpers/routes";
 import { GET as agenda } from "./agenda/route";
 import { GET as labAssignments } from "./labs/[lab]/route";
@@ -133,7 +133,7 @@ async function countQueries(term: Term): Promise<Record<string, number>> {
   return counts;
 }
 
-onOneDatabase("a student's request", (databases) => {
+onEachDatabase("a student's request", (databases) => {
   it("makes as many queries with 40 assigned labs as with 4, under each policy", async () => {
     site.policy = "always";
     const db = await databases.fresh();

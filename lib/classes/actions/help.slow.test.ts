@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Mail } from "@/lib/auth/send-mail";
 import { exportAccount } from "@/lib/progress/export";
 import { randomFrom, stream } from "@/lib/sim/random/streams";
-import { onOneDatabase, onSqlite } from "@/tests/helpers/databases";
+import { onEachDatabase, onSqlite } from "@/tests/helpers/databases";
 import { wait } from "@/tests/helpers/wait";
 import { closeAccount } from "../members/delete-account";
 import { chooseMail } from "../members/mail-choice";
@@ -50,7 +50,7 @@ async function setUp(db: Scope["db"]) {
   return { teacher, ada: await enroll(teacher), bob: await enroll(teacher) };
 }
 
-onOneDatabase("help in a class", (databases) => {
+onEachDatabase("help in a class", (databases) => {
   it("lets one of two staff members claim a question, and groups those about one failure", async () => {
     const { teacher, ada, bob } = await setUp(await databases.fresh());
     const assistant = await hireAssistant(teacher);

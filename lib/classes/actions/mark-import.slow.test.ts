@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Database } from "@/lib/db";
 import { locales } from "@/lib/i18n/locales";
-import { onOneDatabase } from "@/tests/helpers/databases";
+import { onEachDatabase } from "@/tests/helpers/databases";
 import { listChanges, listScoreChanges } from "../history/list";
 import type { Scope } from "../model/access";
 import { csvWriters } from "../reports/csv";
@@ -49,7 +49,7 @@ async function setUp(db: Database) {
   return { teacher, assignmentId, ada, decision, preview, listEntries, importFile, listScores };
 }
 
-onOneDatabase("importing scores", (databases) => {
+onEachDatabase("importing scores", (databases) => {
   it("saves nothing before the confirmation, and only once after two", async () => {
     const { teacher, preview, listEntries } = await setUp(await databases.fresh());
     const { confirm } = await preview(scores);

@@ -3,7 +3,7 @@ import Papa from "papaparse";
 import { expect, it } from "vitest";
 import type { Database } from "@/lib/db";
 import { exportAccount } from "@/lib/progress/export";
-import { onOneDatabase } from "@/tests/helpers/databases";
+import { onEachDatabase } from "@/tests/helpers/databases";
 import type { Scope } from "../model/access";
 import { getAgenda } from "../reports/agenda";
 import { calendarOf } from "../reports/calendar";
@@ -46,7 +46,7 @@ async function exported(teacher: Scope, format: keyof typeof csvWriters) {
   return Papa.parse<Record<string, string>>(text, { header: true, skipEmptyLines: true }).data;
 }
 
-onOneDatabase("a column that is marked by hand", (databases) => {
+onEachDatabase("a column that is marked by hand", (databases) => {
   it("gets a heading of its own in every export", async () => {
     const { teacher } = await setUp(await databases.fresh(), { name: "Section" });
     const criteria = [{ name: "Score", points: 1 }];
@@ -240,7 +240,7 @@ onOneDatabase("a column that is marked by hand", (databases) => {
   });
 });
 
-onOneDatabase("weights", (databases) => {
+onEachDatabase("weights", (databases) => {
   const labs = { name: "Labs", weight: 30, kinds: ["lab"] };
   const exams = { name: "Exams", weight: 50, kinds: ["exam"] };
   const orals = { name: "Orals", weight: 20, kinds: ["manual"] };

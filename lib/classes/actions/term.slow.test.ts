@@ -3,7 +3,7 @@ import { beforeEach, expect, it } from "vitest";
 import type { Database } from "@/lib/db";
 import { exportAccount } from "@/lib/progress/export";
 import { submit } from "@/lib/progress/submissions";
-import { onOneDatabase } from "@/tests/helpers/databases";
+import { onEachDatabase } from "@/tests/helpers/databases";
 import { toLocalTime } from "../basics/time";
 import { joinClass } from "../members/join";
 import { requireMember, type Scope } from "../model/access";
@@ -25,7 +25,7 @@ const refused = (answer: Promise<unknown>, code: string) =>
 const recordOf = (teacher: Scope, { memberId }: { memberId: string }) =>
   getStudentRecord(teacher, memberId);
 
-onOneDatabase("a term", (databases) => {
+onEachDatabase("a term", (databases) => {
   let db: Database;
   beforeEach(async () => {
     db = await databases.fresh();

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from "vitest";
-import { onOneDatabase } from "@/tests/helpers/databases";
+import { onEachDatabase } from "@/tests/helpers/databases";
 import type { LmsCourse } from "@/tests/helpers/lms/course";
 import type { Scope } from "../model/access";
 import { actions } from "../actions";
@@ -32,7 +32,7 @@ async function expectTotals(teacher: Scope, course: LmsCourse, expected: Record<
   }
 }
 
-onOneDatabase("LTI grades", (databases) => {
+onEachDatabase("LTI grades", (databases) => {
   it("sends a mission's score when its replay has finished", async () => {
     const { teacher, lms, connect, open, send } = await campus(await databases.fresh(), "moodle");
     addStudents(lms.course, "ada", "absent");

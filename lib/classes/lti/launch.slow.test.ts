@@ -2,7 +2,7 @@ import { createPublicKey } from "node:crypto";
 import { generateKeyPair } from "jose";
 import { expect, it } from "vitest";
 import { person } from "@/lib/progress/testing";
-import { onOneDatabase } from "@/tests/helpers/databases";
+import { onEachDatabase } from "@/tests/helpers/databases";
 import type { LmsUser } from "@/tests/helpers/lms/course";
 import { actions } from "../actions";
 import { listMembers } from "../actions/members";
@@ -19,7 +19,7 @@ import { createRegistrationLink, register } from "./registration";
 import { toolConfigurationClaim } from "./tool";
 import { campus, origin, refused } from "@/tests/helpers/lms/campus";
 
-onOneDatabase("LTI launches", (databases) => {
+onEachDatabase("LTI launches", (databases) => {
   it("refuses launches that are replayed, expired, wrongly signed or meant for someone else", async () => {
     const db = await databases.fresh();
     const { lms, admin, login, verify, launch } = await campus(db, "canvas");

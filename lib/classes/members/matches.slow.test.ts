@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Viewer } from "@/lib/auth/viewer";
 import type { Database } from "@/lib/db";
 import { person } from "@/lib/progress/testing";
-import { onOneDatabase } from "@/tests/helpers/databases";
+import { onEachDatabase } from "@/tests/helpers/databases";
 import { campus, refused } from "@/tests/helpers/lms/campus";
 import { createClass, readRecord } from "@/tests/helpers/score-history";
 import { wait } from "@/tests/helpers/wait";
@@ -70,7 +70,7 @@ async function setUp(database: Database) {
   return { db, teacher, roster, entry, importScores, join, confirm, admitOnlyRoster };
 }
 
-onOneDatabase("a student who joins with the class's code", (databases) => {
+onEachDatabase("a student who joins with the class's code", (databases) => {
   it("gets nothing of an entry by its name, ID and address, even after later imports", async () => {
     const { db, teacher, roster, entry, importScores, join } = await setUp(await databases.fresh());
     const eve = await join(noor, { email: "noor@example.edu" });

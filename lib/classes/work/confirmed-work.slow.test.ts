@@ -4,7 +4,7 @@ import { clockCheck } from "@/lib/admin/clock";
 import type { Database } from "@/lib/db";
 import { Problem } from "@/lib/i18n/problem";
 import { submit } from "@/lib/progress/submissions";
-import { onOneDatabase } from "@/tests/helpers/databases";
+import { onEachDatabase } from "@/tests/helpers/databases";
 import { wait } from "@/tests/helpers/wait";
 import { actions } from "../actions";
 import { minuteMs } from "../basics/time";
@@ -96,7 +96,7 @@ function interruptWrite(db: Database, interrupt: () => Promise<unknown>): Databa
   });
 }
 
-onOneDatabase("confirmed work", (databases) => {
+onEachDatabase("confirmed work", (databases) => {
   async function setUp() {
     const teacher = await newClass(await databases.fresh());
     return { teacher, ada: await enroll(teacher) };

@@ -3,7 +3,7 @@ import type { Database } from "@/lib/db";
 import { exportAccount } from "@/lib/progress/export";
 import { getPasses } from "@/lib/progress/lessons";
 import { getSubmission, listSubmissions } from "@/lib/progress/submissions";
-import { onOneDatabase } from "@/tests/helpers/databases";
+import { onEachDatabase } from "@/tests/helpers/databases";
 import { wait } from "@/tests/helpers/wait";
 import { actions } from "../actions";
 import { minuteMs } from "../basics/time";
@@ -57,7 +57,7 @@ async function school(db: Database, changes: object = {}) {
   return { teacher, student, cell, rowOf, ...exam };
 }
 
-onOneDatabase("an exam of several tasks", (databases) => {
+onEachDatabase("an exam of several tasks", (databases) => {
   it("refuses settings that nobody could sit, and changed tasks once a student has started", async () => {
     const { teacher, student, examId, assignmentId, settings } = await school(
       await databases.fresh(),

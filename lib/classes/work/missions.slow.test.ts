@@ -6,7 +6,7 @@ import { exportAccount } from "@/lib/progress/export";
 import { person } from "@/lib/progress/testing";
 import { withoutSolution } from "@/lib/site/mission-parts";
 import { missionLab } from "@/lib/contract/mission";
-import { onOneDatabase } from "@/tests/helpers/databases";
+import { onEachDatabase } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { joinClass } from "../members/join";
 import type { Scope } from "../model/access";
@@ -40,7 +40,7 @@ async function giveExtraTime(teacher: Scope, assignmentId: string, memberId: str
   }
 }
 
-onOneDatabase("an assigned mission", (databases) => {
+onEachDatabase("an assigned mission", (databases) => {
   let db: Database;
   beforeEach(async () => {
     db = await databases.fresh();

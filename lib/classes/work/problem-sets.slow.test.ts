@@ -2,7 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { ExamPaper } from "@/lib/contract/exam";
 import type { Database } from "@/lib/db";
 import { exportAccount } from "@/lib/progress/export";
-import { onOneDatabase } from "@/tests/helpers/databases";
+import { onEachDatabase } from "@/tests/helpers/databases";
 import { actions } from "../actions";
 import { loadExamValues } from "../actions/forms/exam";
 import { minuteMs } from "../basics/time";
@@ -74,7 +74,7 @@ async function school(db: Database, changes: object = {}, content = examContent)
   };
 }
 
-onOneDatabase("problem sets", (databases) => {
+onEachDatabase("problem sets", (databases) => {
   it("gives saved answers their points at the due date, and shows nothing before", async () => {
     const { teacher, ada, examId, paper, save, check } = await school(await databases.fresh());
     const other = await enroll(teacher);

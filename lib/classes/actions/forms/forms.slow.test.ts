@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { Problem } from "@/lib/i18n/problem";
 import { person } from "@/lib/progress/testing";
-import { onOneDatabase } from "@/tests/helpers/databases";
+import { onEachDatabase } from "@/tests/helpers/databases";
 import { type ActionName, actions } from "..";
 import { savePlatform, toPlatformFields } from "../../lti/platforms";
 import type { Scope } from "../../model/access";
@@ -204,7 +204,7 @@ const cases: Record<string, Case> = {
   },
 };
 
-onOneDatabase("the forms of a class", (databases) => {
+onEachDatabase("the forms of a class", (databases) => {
   const start = async () => newClass(await databases.fresh());
 
   describe.each(Object.entries(cases))("an older form of the %s", (_name, each) => {
