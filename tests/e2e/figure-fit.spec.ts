@@ -1,5 +1,4 @@
 import { expect, test, type Locator, type Page } from "@playwright/test";
-import room from "@/labs/figure-room.json" with { type: "json" };
 import { showFigure } from "@/scripts/dev-tools/show-figure";
 
 const laptop = { width: 1366, height: 768 };
@@ -8,74 +7,59 @@ const shortWindow = 650;
 const mostControls = 12;
 const phone = { width: 390, height: 844 };
 
-/** English takes more room than Chinese, except in these figures. */
-const tallerInChinese = Object.entries(room)
-  .filter(([, { en, zh }]) => zh[0]! > en[0]! || zh.at(-1)! > en.at(-1)!)
-  .map(([name]) => name);
+for (const locale of ["en", "zh"]) {
+  test(`nothing moves while a lesson loads, and every figure fits a laptop's window and a phone's width, with its picture first (${locale})`, async ({
+    page,
+  }) => {
+    // A scene that starts to play moves its items on purpose.
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.goto(`/${locale}/course`);
+    const links = await page
+      .locator(`a[href^="/${locale}/learn/"]`)
+      .evaluateAll((all) => all.map((link) => link.getAttribute("href") ?? ""));
+    const header = await page.getByRole("banner").evaluate((it: HTMLElement) => it.offsetHeight);
+    await page.addInitScript(recordShifts);
+    expect(new Set(links).size).toBeGreaterThan(10);
+    let measured = 0;
+    for (const [index, lesson] of [...new Set(links)].entries()) {
+      // Each lesson is watched in one language and at one width, and each pair of those gets many
+      // lessons.
+      const isWatched = index % 4 < 2 === (locale === "en");
+      await page.setViewportSize(
+        isWatched ? { width: index % 2 ? 390 : 1280, height: 800 } : laptop,
+      );
+      await page.goto(lesson);
+      if (isWatched) expect.soft(await shiftsWhileLoading(page), lesson).toEqual([]);
 
-test("nothing moves while a lesson loads, and every figure fits a laptop's window and a phone's width, with its picture first", async ({
-  page,
-}) => {
-  // A scene that starts to play moves its items on purpose.
-  await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("/en/course");
-  const links = await page
-    .locator('a[href^="/en/learn/"]')
-    .evaluateAll((all) => all.map((link) => link.getAttribute("href") ?? ""));
-  const header = await page.getByRole("banner").evaluate((it: HTMLElement) => it.offsetHeight);
-  await page.addInitScript(recordShifts);
-  expect(new Set(links).size).toBeGreaterThan(10);
-
-  const measured: string[] = [];
-  for (const [index, lesson] of [...new Set(links)].entries()) {
-    // The lessons take turns to load in a narrow and a wide window.
-    const width = index % 2 ? 390 : 1280;
-    const names = await checkLesson(page, lesson, width, header);
-    if (names.some((name) => tallerInChinese.includes(name)))
-      await checkLesson(page, lesson.replace("/en/", "/zh/"), width, header);
-    measured.push(...names);
-  }
-  expect(measured.length).toBeGreaterThan(30);
-});
-
-/** Loads a lesson at a width, and measures its figures at both sizes. Returns their names. */
-async function checkLesson(
-  page: Page,
-  lesson: string,
-  width: number,
-  header: number,
-): Promise<string[]> {
-  await page.setViewportSize({ width, height: 800 });
-  await page.goto(lesson);
-  expect.soft(await shiftsWhileLoading(page), lesson).toEqual([]);
-
-  const figures = await page.locator("article figure:is([data-figure], [data-scene])").all();
-  await page.setViewportSize(laptop);
-  const onLaptop = [];
-  for (const figure of figures) {
-    await showFigure(figure);
-    onLaptop.push({ figure, large: await measure(figure) });
-  }
-
-  await page.setViewportSize(phone);
-  for (const { figure, large } of onLaptop) {
-    const small = await measure(figure);
-    const problems = {
-      [`is ${large.height} px high on a laptop`]: large.height > laptop.height - header,
-      [`is ${small.height} px high on a phone`]:
-        !small.isLarge && small.height > phone.height - header,
-      [`opens with ${large.controls} controls`]: large.controls > mostControls,
-      [`has a control that ends ${large.controlsEnd} px down`]:
-        large.controlsEnd > shortWindow - header,
-      "does not use the page's width": large.isLarge && large.width < 1100,
-      "is cut off on a laptop": large.isCutOff,
-      "is cut off on a phone": small.isCutOff,
-      "does not have its picture first": !large.pictureFirst || !small.pictureFirst,
-    };
-    const found = Object.keys(problems).filter((problem) => problems[problem]);
-    expect.soft(found, `${large.name} in ${lesson}`).toEqual([]);
-  }
-  return onLaptop.map(({ large }) => large.name!);
+      const figures = await page.locator("article figure:is([data-figure], [data-scene])").all();
+      await page.setViewportSize(laptop);
+      const onLaptop = [];
+      for (const figure of figures) {
+        await showFigure(figure);
+        onLaptop.push({ figure, large: await measure(figure) });
+      }
+      await page.setViewportSize(phone);
+      for (const { figure, large } of onLaptop) {
+        const small = await measure(figure);
+        const problems = {
+          [`is ${large.height} px high on a laptop`]: large.height > laptop.height - header,
+          [`is ${small.height} px high on a phone`]:
+            !small.isLarge && small.height > phone.height - header,
+          [`opens with ${large.controls} controls`]: large.controls > mostControls,
+          [`has a control that ends ${large.controlsEnd} px down`]:
+            large.controlsEnd > shortWindow - header,
+          "does not use the page's width": large.isLarge && large.width < 1100,
+          "is cut off on a laptop": large.isCutOff,
+          "is cut off on a phone": small.isCutOff,
+          "does not have its picture first": !large.pictureFirst || !small.pictureFirst,
+        };
+        const found = Object.keys(problems).filter((problem) => problems[problem]);
+        expect.soft(found, `${large.name} in ${lesson}`).toEqual([]);
+        measured += 1;
+      }
+    }
+    expect(measured).toBeGreaterThan(30);
+  });
 }
 
 interface LayoutShift extends PerformanceEntry {
