@@ -27,8 +27,8 @@ test.each([1, 2, 3])("%i shards together have each slow part of a whole run", (c
 });
 
 test.each([
-  [1, ["content", "labs"], ["replays", "all-labs"]],
-  [2, ["missions"], ["all-missions"]],
+  [1, ["content", "missions"], ["replays", "all-missions"]],
+  [2, ["labs"], ["all-labs"]],
 ])("shard %i leaves out only the quick checks that its slow ones repeat", (index, quick, slow) => {
   const names = namesOf({ shard: { index, count: 2 } });
   expect(namesOf({}).filter((name) => !names.includes(name))).toEqual(quick);

@@ -148,7 +148,8 @@ function listSlowParts(projects: readonly string[], { index, count }: Shard): Pa
   return [
     ...inShard(replays, format()).map(inBackground),
     vitest("all-unit", ...projects, shard),
-    ...inShard(labs, missions),
+    // The missions take longer than the labs, and the last shard has the longest journeys.
+    ...inShard(missions, labs),
     playwright("all-journeys", shard),
   ];
 }
