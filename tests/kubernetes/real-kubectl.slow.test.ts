@@ -9,7 +9,7 @@ import { kubectlSkipReason } from "@/scripts/shared/control-plane/version";
 /** These areas ask the same few questions about many situations of a controller or the scheduler. */
 const repetitiveAreas = ["gpus", "jobs", "node-health", "ownership", "statefulsets"];
 
-/** What a step needs from the connection: its verb, kinds, flags and format, without names and values. */
+/** Returns the verb, kinds, flags and output format of a step, without names and values. */
 function describeForm(step: Step, { files }: Case): string {
   if ("request" in step) return `${step.request.split(" ")[0]} ${JSON.stringify(step.headers)}`;
 
