@@ -1,5 +1,5 @@
 import { mkdtempDisposableSync, mkdtempSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { constants, getPriority, setPriority, tmpdir } from "node:os";
 import path from "node:path";
 import { defineConfig } from "@playwright/test";
 import { findChromium } from "./scripts/dev-tools/chromium";
@@ -20,6 +20,10 @@ if (!process.env.NODE_COMPILE_CACHE) {
   process.env.NODE_COMPILE_CACHE = cache.path;
   process.on("exit", () => cache.remove());
 }
+
+// `update` and the graders lower their own priority. Unless all tests run at the same one, a test
+// that waits for them gets almost no processor time beside the other tests.
+setPriority(Math.max(getPriority(), constants.priority.PRIORITY_BELOW_NORMAL));
 
 /** A test's pages live for seconds, which is too short for most optimized code to pay off. */
 const v8Flags = [
