@@ -91,6 +91,8 @@ test("a static export has no secret", async () => {
 });
 
 test("a site sends each secret only when its time has come", async ({ playwright }) => {
+  // It fetches the whole site ten times.
+  test.slow();
   const PORT = await freePort();
   const baseURL = `http://localhost:${PORT}`;
   const settings = {
@@ -163,6 +165,8 @@ test("a site sends each secret only when its time has come", async ({ playwright
     questions: ["counting.json", "later.json", ...questions],
     file: [...missionPartNames, "own", "bundle"].map((name) => `${name}.json`),
     task: ["none"],
+    nextauth: ["session", "providers"],
+    missing: ["none"],
     ...Object.fromEntries(
       ["member", "attempt", "submissions", "action", "track", "run"].map((key) => [key, ["none"]]),
     ),
