@@ -165,7 +165,7 @@ test("a site sends each secret only when its time has come", async ({ playwright
     questions: ["counting.json", "later.json", ...questions],
     file: [...missionPartNames, "own", "bundle"].map((name) => `${name}.json`),
     task: ["none"],
-    nextauth: ["session", "providers"],
+    nextauth: ["session"],
     missing: ["none"],
     ...Object.fromEntries(
       ["member", "attempt", "submissions", "action", "track", "run"].map((key) => [key, ["none"]]),
